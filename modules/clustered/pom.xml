@@ -12,7 +12,7 @@
   <description>Many machines run the seeds of one swarm, over Akka Cluster</description>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-testbed</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-runner</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-typed_2.13</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>

@@ -12,7 +12,7 @@
   <description>The border between real sockets and virtual time: live sessions, recorded and replayed</description>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-testbed</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-runner</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

@@ -12,7 +12,7 @@
   <description>Console, pictures and pages of a run</description>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-testbed</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-runner</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

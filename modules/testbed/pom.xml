@@ -14,7 +14,6 @@
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-node</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-checker</artifactId></dependency>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-scenario</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>

@@ -27,6 +27,7 @@ class DependencyRulesTest {
             "sqlserver",
             "node",
             "testbed",
+            "runner",
             "report",
             "junit",
             "gateway",
@@ -102,21 +103,15 @@ class DependencyRulesTest {
                 .check(MainClasses.ALL);
     }
 
-    /**
-     * The runner executes a parsed file: all that names one is in its packages, and what it is made
-     * of knows neither file nor runner. So a plain program has clusters, loads, faults, causes and
-     * results without them.
-     */
+    /** A plain program has clusters, loads, faults, causes and results without a scenario. */
     @Test
     void the_test_bed_needs_no_scenario() {
         noClasses()
                 .that()
-                .resideInAPackage("io.biplane.testbed..")
-                .and()
-                .resideOutsideOfPackage("io.biplane.testbed.runner..")
+                .resideInAnyPackage("io.biplane.testbed..", "io.biplane.explain..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("io.biplane.scenario..", "io.biplane.testbed.runner..")
+                .resideInAPackage("io.biplane.scenario..")
                 .check(MainClasses.ALL);
     }
 

@@ -6,7 +6,7 @@ import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.process.Interruption;
 import io.biplane.cli.process.Timings;
 import io.biplane.cli.start.WarmUp;
-import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine;
 
 import sun.misc.Signal;
 

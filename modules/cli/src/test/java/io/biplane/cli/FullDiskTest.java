@@ -2,7 +2,7 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;

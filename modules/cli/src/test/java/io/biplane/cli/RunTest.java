@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.biplane.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.process.FreshJvm;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import io.biplane.cli.command.BiplaneCommand;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.Interruption;
 import io.biplane.cli.process.Timings;
-import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

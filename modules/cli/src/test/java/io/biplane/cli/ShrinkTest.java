@@ -3,9 +3,9 @@ package io.biplane.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;

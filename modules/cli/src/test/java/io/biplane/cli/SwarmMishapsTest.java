@@ -2,10 +2,10 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.api.VariantResult;
 
 import org.apache.maven.plugins.surefire.report.ReportTestCase;
 import org.junit.jupiter.api.Tag;

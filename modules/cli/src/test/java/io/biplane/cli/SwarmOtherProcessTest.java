@@ -11,7 +11,7 @@ import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.history.HistoryEvent;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.ClientOperation;

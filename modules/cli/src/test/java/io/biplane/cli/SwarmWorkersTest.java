@@ -7,9 +7,9 @@ import io.biplane.cli.process.FreshJvm;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.clustered.worker.SwarmWorker;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.AfterEach;

@@ -3,7 +3,7 @@ package io.biplane.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.process.ExitCode;
-import io.biplane.testbed.runner.api.RunVerdict;
+import io.biplane.runner.api.RunVerdict;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

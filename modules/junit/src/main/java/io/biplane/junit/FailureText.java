@@ -7,9 +7,9 @@ import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.observe.MessageText;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,7 +6,7 @@ import io.biplane.junit.seeds.OmittedSteps;
 import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.seeds.SkippedVariant;
 import io.biplane.junit.sim.Claims;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;

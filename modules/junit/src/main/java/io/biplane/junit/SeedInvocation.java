@@ -9,8 +9,8 @@ import io.biplane.junit.seeds.Found;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.sim.Claims;
 import io.biplane.report.past.TestFolder;
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;

@@ -8,7 +8,7 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.runner.own.OwnClass;
+import io.biplane.runner.own.OwnClass;
 
 import java.io.IOException;
 import java.io.InputStream;

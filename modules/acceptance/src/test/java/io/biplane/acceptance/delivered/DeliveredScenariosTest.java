@@ -2,9 +2,9 @@ package io.biplane.acceptance.delivered;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.fingerprint.RunFingerprint;
-import io.biplane.testbed.runner.fingerprint.RunFingerprint.Ending;
+import io.biplane.runner.BiplaneEngine;
+import io.biplane.runner.fingerprint.RunFingerprint;
+import io.biplane.runner.fingerprint.RunFingerprint.Ending;
 import io.biplane.testkit.ChildJvm;
 
 import org.junit.jupiter.api.AfterAll;

@@ -2,8 +2,8 @@ package io.biplane.acceptance.delivered;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.fingerprint.RunFingerprint;
+import io.biplane.runner.BiplaneEngine;
+import io.biplane.runner.fingerprint.RunFingerprint;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;

@@ -6,7 +6,7 @@ import io.biplane.cli.command.BiplaneCommand;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.Interruption;
 import io.biplane.cli.process.Timings;
-import io.biplane.testbed.runner.BiplaneEngine;
+import io.biplane.runner.BiplaneEngine;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -18,8 +18,8 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.detail.Cause;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.StepOutcome;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.StepOutcome;
 
 import org.junit.jupiter.api.Test;
 

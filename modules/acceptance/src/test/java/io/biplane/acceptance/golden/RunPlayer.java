@@ -1,11 +1,11 @@
 package io.biplane.acceptance.golden;
 
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.BiplaneEngine;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,10 +7,10 @@ import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Explanations;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 import java.util.Locale;

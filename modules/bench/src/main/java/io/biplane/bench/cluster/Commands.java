@@ -4,7 +4,7 @@ import io.biplane.cli.command.BiplaneCommand;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.Interruption;
 import io.biplane.cli.process.Timings;
-import io.biplane.testbed.runner.BiplaneEngine;
+import io.biplane.runner.BiplaneEngine;
 
 import java.io.InputStream;
 import java.io.OutputStream;

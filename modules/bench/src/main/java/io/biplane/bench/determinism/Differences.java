@@ -1,6 +1,6 @@
 package io.biplane.bench.determinism;
 
-import io.biplane.testbed.runner.fingerprint.RunFingerprint.Ending;
+import io.biplane.runner.fingerprint.RunFingerprint.Ending;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.biplane.bench.determinism;
 
-import io.biplane.testbed.runner.fingerprint.RunFingerprint;
-import io.biplane.testbed.runner.fingerprint.RunFingerprint.Ending;
+import io.biplane.runner.fingerprint.RunFingerprint;
+import io.biplane.runner.fingerprint.RunFingerprint.Ending;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

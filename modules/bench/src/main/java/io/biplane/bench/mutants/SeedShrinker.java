@@ -8,9 +8,9 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.shrink.Size;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

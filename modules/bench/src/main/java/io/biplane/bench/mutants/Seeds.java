@@ -9,11 +9,11 @@ import io.biplane.raft.simulation.Storm;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.biplane.bench.mutants;
 
-import io.biplane.testbed.runner.shrink.Size;
+import io.biplane.runner.shrink.Size;
 
 import java.util.ArrayList;
 import java.util.List;

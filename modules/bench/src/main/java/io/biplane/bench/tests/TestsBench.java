@@ -10,10 +10,10 @@ import io.biplane.bench.figure.Median;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
+import io.biplane.runner.BiplaneEngine;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,10 +8,10 @@ import io.biplane.cli.process.Interruption;
 import io.biplane.cli.process.Timings;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -9,9 +9,9 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Inspection;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.biplane.cli.blame;
 
-import io.biplane.testbed.runner.sweep.Moment;
-import io.biplane.testbed.runner.sweep.Share;
+import io.biplane.runner.sweep.Moment;
+import io.biplane.runner.sweep.Share;
 
 import java.util.ArrayList;
 import java.util.List;

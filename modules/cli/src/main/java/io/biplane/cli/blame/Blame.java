@@ -2,9 +2,9 @@ package io.biplane.cli.blame;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.Moment;
-import io.biplane.testbed.runner.sweep.Share;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.Moment;
+import io.biplane.runner.sweep.Share;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -24,7 +24,7 @@ import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.runner.api.ShellWord;
+import io.biplane.runner.api.ShellWord;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -11,9 +11,9 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.io.IOException;
 import java.util.Locale;

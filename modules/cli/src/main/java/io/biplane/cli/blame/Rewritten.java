@@ -9,7 +9,7 @@ import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.api.RunRequest.Reseeding;
+import io.biplane.runner.api.RunRequest.Reseeding;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -16,8 +16,8 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.LoadChecks;
-import io.biplane.testbed.runner.own.OwnClass;
+import io.biplane.runner.LoadChecks;
+import io.biplane.runner.own.OwnClass;
 
 import java.io.IOException;
 import java.io.LineNumberReader;

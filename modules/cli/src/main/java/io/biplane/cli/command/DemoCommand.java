@@ -6,8 +6,8 @@ import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.process.Interruption;
-import io.biplane.testbed.live.LiveEngine;
-import io.biplane.testbed.live.Terminal;
+import io.biplane.runner.live.LiveEngine;
+import io.biplane.runner.live.Terminal;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

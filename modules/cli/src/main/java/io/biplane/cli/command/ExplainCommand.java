@@ -22,10 +22,10 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Following;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ShellWord;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.cone.Follow;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ShellWord;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.cone.Follow;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -9,9 +9,9 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Tick;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.VariantResult;
 
 /**
  * Passes everything on, and notes what the command itself wants to know.

@@ -9,12 +9,12 @@ import io.biplane.cli.store.RunDirectory;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.detail.Following;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

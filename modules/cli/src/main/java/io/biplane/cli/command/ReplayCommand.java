@@ -20,12 +20,12 @@ import io.biplane.cli.store.RunDirectory;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.live.LiveEngine;
-import io.biplane.testbed.live.ReplayView;
-import io.biplane.testbed.live.Terminal;
+import io.biplane.runner.live.LiveEngine;
+import io.biplane.runner.live.ReplayView;
+import io.biplane.runner.live.Terminal;
 import io.biplane.testbed.result.Inspection;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunResult;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

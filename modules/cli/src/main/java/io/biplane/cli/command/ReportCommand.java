@@ -11,8 +11,8 @@ import io.biplane.cli.store.RunDirectory;
 import io.biplane.cli.store.SourceFile;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.testbed.detail.Following;
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

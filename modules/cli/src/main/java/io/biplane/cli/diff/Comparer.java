@@ -6,11 +6,11 @@ import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 
 import java.util.List;
 import java.util.Optional;

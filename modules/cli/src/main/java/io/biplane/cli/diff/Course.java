@@ -8,7 +8,7 @@ import io.biplane.kernel.trace.TraceListener;
 import io.biplane.report.console.TraceLine;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.observe.MessageText;
-import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.runner.api.RunObserver;
 
 import java.util.Arrays;
 import java.util.Optional;

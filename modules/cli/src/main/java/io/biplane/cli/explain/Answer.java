@@ -5,7 +5,7 @@ import io.biplane.testbed.detail.Explanations;
 import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.List;

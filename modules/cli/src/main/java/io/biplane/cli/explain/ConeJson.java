@@ -2,9 +2,9 @@ package io.biplane.cli.explain;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.biplane.testbed.runner.cone.SpaceTime;
-import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
-import io.biplane.testbed.runner.cone.SpaceTime.Mark;
+import io.biplane.runner.cone.SpaceTime;
+import io.biplane.runner.cone.SpaceTime.Arrow;
+import io.biplane.runner.cone.SpaceTime.Mark;
 
 import java.io.IOException;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.biplane.report.export.CausesJson;
 import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.detail.OperationPath;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.detail.RawSample;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.List;

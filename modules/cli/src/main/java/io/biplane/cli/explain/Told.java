@@ -1,8 +1,8 @@
 package io.biplane.cli.explain;
 
 import io.biplane.report.cone.ConeText;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.cone.SpaceTime;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.cone.SpaceTime;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.LatencySummary;
-import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.runner.api.RunObserver;
 
 import java.util.ArrayList;
 import java.util.EnumMap;

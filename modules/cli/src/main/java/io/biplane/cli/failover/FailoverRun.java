@@ -13,7 +13,7 @@ import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.change.NodeState;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.runner.api.RunObserver;
 
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -2,11 +2,11 @@ package io.biplane.cli.flags;
 
 import io.biplane.cli.process.BuildId;
 import io.biplane.cli.process.CliEnvironment;
-import io.biplane.testbed.live.DemoRequest;
-import io.biplane.testbed.live.DemoRequest.Access;
-import io.biplane.testbed.live.DemoRequest.Cluster;
-import io.biplane.testbed.live.DemoRequest.Files;
-import io.biplane.testbed.live.DemoRequest.Layout;
+import io.biplane.runner.live.DemoRequest;
+import io.biplane.runner.live.DemoRequest.Access;
+import io.biplane.runner.live.DemoRequest.Cluster;
+import io.biplane.runner.live.DemoRequest.Files;
+import io.biplane.runner.live.DemoRequest.Layout;
 
 import picocli.CommandLine.Option;
 

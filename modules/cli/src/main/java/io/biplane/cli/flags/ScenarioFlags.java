@@ -11,8 +11,8 @@ import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.api.ShellWord;
-import io.biplane.testbed.runner.own.OwnClass;
+import io.biplane.runner.api.ShellWord;
+import io.biplane.runner.own.OwnClass;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Option;

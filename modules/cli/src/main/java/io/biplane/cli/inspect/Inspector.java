@@ -9,11 +9,11 @@ import io.biplane.cli.process.Interruption;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.Style;
 import io.biplane.testbed.result.Inspection;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.biplane.cli.process;
 
-import io.biplane.testbed.runner.own.UserClassPath;
+import io.biplane.runner.own.UserClassPath;
 
 import java.io.File;
 import java.io.IOException;

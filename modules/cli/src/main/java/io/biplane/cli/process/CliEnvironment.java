@@ -1,7 +1,7 @@
 package io.biplane.cli.process;
 
 import io.biplane.report.console.Style;
-import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine;
 
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package io.biplane.cli.process;
 
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.RunVerdict;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.RunVerdict;
 
 import java.util.Comparator;
 import java.util.List;

@@ -16,9 +16,9 @@ import io.biplane.report.console.SweepConsole;
 import io.biplane.report.sweep.SweepFiles;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.sweep.SeedRun;
-import io.biplane.testbed.runner.sweep.Sweep;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.Sweep;
 
 import java.io.IOException;
 import java.nio.file.Path;

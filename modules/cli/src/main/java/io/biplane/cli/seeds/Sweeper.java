@@ -2,11 +2,11 @@ package io.biplane.cli.seeds;
 
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.sweep.SeedRun;
-import io.biplane.testbed.runner.sweep.Sweep;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.Sweep;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -8,9 +8,9 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.shrink.Cuts;
-import io.biplane.testbed.runner.shrink.Size;
-import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.runner.shrink.Cuts;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.List;

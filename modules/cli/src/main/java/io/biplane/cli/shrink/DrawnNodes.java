@@ -6,7 +6,7 @@ import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.runner.shrink.Cuts;
+import io.biplane.runner.shrink.Cuts;
 
 import java.util.ArrayList;
 import java.util.Iterator;

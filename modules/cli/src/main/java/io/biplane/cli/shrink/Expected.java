@@ -8,7 +8,7 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.FailureClass;
 
 import java.util.ArrayList;
 import java.util.List;

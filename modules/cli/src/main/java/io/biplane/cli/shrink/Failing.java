@@ -9,7 +9,7 @@ import io.biplane.cli.store.RunDirectory;
 import io.biplane.cli.store.SourceFile;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.api.ShellWord;
+import io.biplane.runner.api.ShellWord;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.biplane.cli.shrink;
 
 import io.biplane.cli.process.Dependent;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -10,12 +10,12 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.Decided;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Inspection;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -5,9 +5,9 @@ import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.testbed.runner.shrink.DeltaDebugging;
-import io.biplane.testbed.runner.shrink.Size;
-import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.runner.shrink.DeltaDebugging;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.List;
 import java.util.Optional;

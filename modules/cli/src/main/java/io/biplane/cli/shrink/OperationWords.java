@@ -2,7 +2,7 @@ package io.biplane.cli.shrink;
 
 import io.biplane.cli.shrink.Sentences.Sentence;
 import io.biplane.testbed.history.HistoryEvent;
-import io.biplane.testbed.runner.cone.Cone;
+import io.biplane.runner.cone.Cone;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -11,8 +11,8 @@ import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.testbed.result.Decided;
-import io.biplane.testbed.runner.shrink.Cuts;
-import io.biplane.testbed.runner.shrink.DeltaDebugging;
+import io.biplane.runner.shrink.Cuts;
+import io.biplane.runner.shrink.DeltaDebugging;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.biplane.cli.shrink;
 
-import io.biplane.testbed.runner.cone.SpaceTime;
-import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
-import io.biplane.testbed.runner.cone.SpaceTime.Mark;
+import io.biplane.runner.cone.SpaceTime;
+import io.biplane.runner.cone.SpaceTime.Arrow;
+import io.biplane.runner.cone.SpaceTime.Mark;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,9 +7,9 @@ import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
-import io.biplane.testbed.runner.api.ShellWord;
-import io.biplane.testbed.runner.shrink.Size;
-import io.biplane.testbed.runner.sweep.FailureClass;
+import io.biplane.runner.api.ShellWord;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.sweep.FailureClass;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.shrink.Size;
+import io.biplane.runner.shrink.Size;
 
 import java.io.IOException;
 import java.util.Collections;

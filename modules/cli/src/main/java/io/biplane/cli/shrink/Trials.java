@@ -4,7 +4,7 @@ import io.biplane.cli.shrink.Judge.Judged;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
-import io.biplane.testbed.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.FailureClass;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -6,7 +6,7 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.timeline.MachineFault;
-import io.biplane.testbed.runner.shrink.Cuts;
+import io.biplane.runner.shrink.Cuts;
 
 import java.util.ArrayList;
 import java.util.List;

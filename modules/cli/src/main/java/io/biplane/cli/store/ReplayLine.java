@@ -2,11 +2,11 @@ package io.biplane.cli.store;
 
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.testbed.result.Inspection;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.ShellWord;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.ShellWord;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.runner.api.ShellWord;
+import io.biplane.runner.api.ShellWord;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.testbed.runner.api.Canary;
-import io.biplane.testbed.runner.canary.Planting;
-import io.biplane.testbed.runner.swarm.CanaryRun;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.api.Canary;
+import io.biplane.runner.canary.Planting;
+import io.biplane.runner.swarm.CanaryRun;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.util.ArrayList;
 import java.util.List;

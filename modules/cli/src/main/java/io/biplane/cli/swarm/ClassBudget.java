@@ -1,7 +1,7 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.FailureClass;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.FailureClass;
 
 import java.util.Map;
 import java.util.NavigableMap;

@@ -2,9 +2,9 @@ package io.biplane.cli.swarm;
 
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.storage.file.FileTrees;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.swarm.SwarmRun.Confirmation;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun.Confirmation;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.LineageText;
 import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.io.IOException;
 import java.net.URLDecoder;

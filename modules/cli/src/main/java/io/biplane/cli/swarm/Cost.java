@@ -1,9 +1,9 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.api.VariantResult;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

@@ -4,8 +4,8 @@ import io.biplane.cli.process.Dependent;
 import io.biplane.cli.process.ExitCode;
 import io.biplane.cli.store.ReplayLine;
 import io.biplane.cli.store.RunFolder;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.biplane.cli.swarm;
 
 import io.biplane.clustered.lease.Leases;
 import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.runner.swarm.Exploration;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.Exploration;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.util.Map;
 import java.util.TreeMap;

@@ -10,8 +10,8 @@ import io.biplane.clustered.message.Json;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Lineage;
 import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.runner.api.ShellWord;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.api.ShellWord;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.io.File;
 import java.io.IOException;

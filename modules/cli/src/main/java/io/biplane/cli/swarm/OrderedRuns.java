@@ -8,8 +8,8 @@ import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.worker.Simulator;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.util.List;
 import java.util.Optional;

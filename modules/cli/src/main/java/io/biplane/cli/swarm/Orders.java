@@ -4,8 +4,8 @@ import io.biplane.clustered.message.ToWorker;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -4,7 +4,7 @@ import io.biplane.cli.process.CliEnvironment;
 import io.biplane.cli.threads.VariantThreads;
 import io.biplane.clustered.message.Json;
 import io.biplane.clustered.message.ToWorker;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,10 +2,10 @@ package io.biplane.cli.swarm;
 
 import io.biplane.clustered.message.Json;
 import io.biplane.clustered.message.ToWorker;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.swarm.SwarmRun.Confirmation;
-import io.biplane.testbed.runner.swarm.SwarmRun.Verdict;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun.Confirmation;
+import io.biplane.runner.swarm.SwarmRun.Verdict;
 
 import java.io.IOException;
 import java.io.PrintStream;

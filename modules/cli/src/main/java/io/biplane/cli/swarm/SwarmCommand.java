@@ -12,9 +12,9 @@ import io.biplane.cli.seeds.SeedList;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.SeedRun;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -10,8 +10,8 @@ import io.biplane.clustered.system.HostPort;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.SwarmConsole;
 import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.runner.swarm.Floors;
-import io.biplane.testbed.runner.swarm.Swarm;
+import io.biplane.runner.swarm.Floors;
+import io.biplane.runner.swarm.Swarm;
 
 import picocli.CommandLine.Option;
 

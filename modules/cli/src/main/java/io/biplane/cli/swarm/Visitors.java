@@ -9,7 +9,7 @@ import io.biplane.clustered.message.Json;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

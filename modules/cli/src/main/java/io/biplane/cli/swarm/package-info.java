@@ -12,7 +12,7 @@
  * depend on how many workers there were.
  *
  * <p>Thread and time: workers are threads, budgets are wall-clock time. Left out: the draw (package
- * {@code scenario.language}), verdicts and floors (package {@code testbed.runner.swarm}), pages
+ * {@code scenario.language}), verdicts and floors (package {@code runner.swarm}), pages
  * (package {@code report.swarm}).
  *
  * <p>Decisions: docs/decisions/0246, docs/decisions/0282.

@@ -1,7 +1,7 @@
 package io.biplane.cli.threads;
 
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
 
 import java.io.IOException;
 import java.nio.file.Path;

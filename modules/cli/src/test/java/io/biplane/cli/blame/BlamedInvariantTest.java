@@ -6,10 +6,10 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.cli.Planted;
 import io.biplane.cli.Session;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

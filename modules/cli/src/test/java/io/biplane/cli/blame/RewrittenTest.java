@@ -8,7 +8,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.api.RunRequest.Reseeding;
+import io.biplane.runner.api.RunRequest.Reseeding;
 
 import org.junit.jupiter.api.Test;
 

@@ -11,12 +11,12 @@ import io.biplane.kernel.fault.HostFault;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;

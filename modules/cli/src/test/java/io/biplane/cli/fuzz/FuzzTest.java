@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.expect.Scope;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.ThresholdResult;
+import io.biplane.runner.api.ThresholdResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

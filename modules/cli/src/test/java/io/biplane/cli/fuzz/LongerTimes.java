@@ -5,8 +5,8 @@ import io.biplane.cli.fuzz.Parts.Part;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.testbed.runner.api.StepOutcome;
-import io.biplane.testbed.runner.api.ThresholdResult;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.ThresholdResult;
 
 import java.util.List;
 import java.util.stream.Stream;

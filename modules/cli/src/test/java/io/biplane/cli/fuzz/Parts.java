@@ -9,8 +9,8 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Phase;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.Comparator;
 import java.util.List;

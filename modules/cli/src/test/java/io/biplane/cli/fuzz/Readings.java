@@ -6,7 +6,7 @@ import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.testbed.runner.api.ThresholdResult;
+import io.biplane.runner.api.ThresholdResult;
 
 import java.util.ArrayList;
 import java.util.List;

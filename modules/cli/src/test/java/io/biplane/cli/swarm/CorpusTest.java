@@ -3,8 +3,8 @@ package io.biplane.cli.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.runner.swarm.Reach;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.Reach;
+import io.biplane.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

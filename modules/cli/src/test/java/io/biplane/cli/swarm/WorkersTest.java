@@ -7,9 +7,9 @@ import io.biplane.clustered.lease.Leases;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.ScenarioEngine;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -17,7 +17,7 @@ import akka.cluster.typed.Subscribe;
 import io.biplane.clustered.message.ResultParts;
 import io.biplane.clustered.message.ToCoordinator;
 import io.biplane.clustered.message.ToWorker;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.biplane.clustered.coordinator;
 
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 /** Takes results of other machines. Called by an actor's thread, which must not wait long. */
 public interface Results {

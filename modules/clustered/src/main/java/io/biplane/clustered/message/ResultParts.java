@@ -1,6 +1,6 @@
 package io.biplane.clustered.message;
 
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.biplane.clustered.worker;
 
 import io.biplane.clustered.message.ToWorker;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

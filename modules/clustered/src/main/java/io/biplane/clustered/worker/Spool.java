@@ -2,7 +2,7 @@ package io.biplane.clustered.worker;
 
 import io.biplane.clustered.message.Json;
 import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.runner.BiplaneEngine;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunRequest;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.BiplaneEngine;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.biplane.clustered.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.SwarmRun;
 
 import org.junit.jupiter.api.Test;
 

@@ -8,9 +8,9 @@ import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.runner.swarm.Reach;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.swarm.Reach;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.SeedRun;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

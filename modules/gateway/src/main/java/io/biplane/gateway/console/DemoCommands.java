@@ -6,7 +6,7 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.testbed.runner.LiveRun;
+import io.biplane.runner.LiveRun;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
-import io.biplane.testbed.runner.LiveRun;
+import io.biplane.runner.LiveRun;
 
 import java.util.stream.Collectors;
 

@@ -3,8 +3,8 @@ package io.biplane.gateway.demo;
 import io.biplane.gateway.live.Endpoints;
 import io.biplane.gateway.live.Ports;
 import io.biplane.gateway.recording.SessionPlan;
-import io.biplane.testbed.live.DemoRequest;
-import io.biplane.testbed.live.DemoRequest.Layout;
+import io.biplane.runner.live.DemoRequest;
+import io.biplane.runner.live.DemoRequest.Layout;
 
 import java.nio.file.Path;
 import java.util.Optional;

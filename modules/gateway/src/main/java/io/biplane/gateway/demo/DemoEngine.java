@@ -12,10 +12,10 @@ import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.live.DemoRequest;
-import io.biplane.testbed.live.LiveEngine;
-import io.biplane.testbed.live.ReplayView;
-import io.biplane.testbed.live.Terminal;
+import io.biplane.runner.live.DemoRequest;
+import io.biplane.runner.live.LiveEngine;
+import io.biplane.runner.live.ReplayView;
+import io.biplane.runner.live.Terminal;
 import io.biplane.testbed.observe.TraceReading;
 
 import java.io.IOException;

@@ -5,9 +5,9 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.live.DemoRequest.Cluster;
-import io.biplane.testbed.live.DemoRequest.Layout;
-import io.biplane.testbed.live.LiveEngine.CannotServe;
+import io.biplane.runner.live.DemoRequest.Cluster;
+import io.biplane.runner.live.DemoRequest.Layout;
+import io.biplane.runner.live.LiveEngine.CannotServe;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -3,7 +3,7 @@ package io.biplane.gateway.demo;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.live.LiveSession;
-import io.biplane.testbed.live.Terminal;
+import io.biplane.runner.live.Terminal;
 
 import java.io.BufferedReader;
 import java.io.IOException;

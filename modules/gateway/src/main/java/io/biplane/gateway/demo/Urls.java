@@ -1,7 +1,7 @@
 package io.biplane.gateway.demo;
 
 import io.biplane.gateway.live.Ports;
-import io.biplane.testbed.live.DemoRequest.Access;
+import io.biplane.runner.live.DemoRequest.Access;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

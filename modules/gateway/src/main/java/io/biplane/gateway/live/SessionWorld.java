@@ -14,8 +14,8 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.LiveRun;
-import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.runner.LiveRun;
+import io.biplane.runner.api.RunObserver;
 
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -10,8 +10,8 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.testbed.runner.LiveRun;
-import io.biplane.testbed.runner.api.RunObserver;
+import io.biplane.runner.LiveRun;
+import io.biplane.runner.api.RunObserver;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,10 +6,10 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.driven.DrivenRun;
-import io.biplane.testbed.runner.shrink.Pairings;
-import io.biplane.testbed.runner.shrink.Size;
-import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.runner.driven.DrivenRun;
+import io.biplane.runner.shrink.Pairings;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -10,8 +10,8 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.runner.shrink.Cuts;
-import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.runner.shrink.Cuts;
+import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.biplane.junit.shrink;
 import io.biplane.junit.shrink.Part.Step;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
-import io.biplane.testbed.runner.shrink.Cuts;
-import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.runner.shrink.Cuts;
+import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.Arrays;

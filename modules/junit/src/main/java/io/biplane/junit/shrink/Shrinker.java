@@ -2,11 +2,11 @@ package io.biplane.junit.shrink;
 
 import io.biplane.junit.shrink.Part.Step;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.testbed.runner.shrink.DeltaDebugging;
-import io.biplane.testbed.runner.shrink.Pairings;
-import io.biplane.testbed.runner.shrink.Premises;
-import io.biplane.testbed.runner.shrink.Size;
-import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.runner.shrink.DeltaDebugging;
+import io.biplane.runner.shrink.Pairings;
+import io.biplane.runner.shrink.Premises;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

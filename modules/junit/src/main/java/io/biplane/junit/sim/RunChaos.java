@@ -12,7 +12,7 @@ import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.step.DisruptedNode;
+import io.biplane.runner.step.DisruptedNode;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -12,7 +12,7 @@ import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.testbed.runner.shrink.Premises;
+import io.biplane.runner.shrink.Premises;
 
 import java.util.Comparator;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.driven.DrivenRun;
+import io.biplane.runner.driven.DrivenRun;
 
 import java.util.ArrayList;
 import java.util.List;

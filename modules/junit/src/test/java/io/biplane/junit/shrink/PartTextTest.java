@@ -3,7 +3,7 @@ package io.biplane.junit.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.biplane.testbed.runner.shrink.Size.Operation;
+import io.biplane.runner.shrink.Size.Operation;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

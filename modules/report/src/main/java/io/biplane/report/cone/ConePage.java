@@ -2,7 +2,7 @@ package io.biplane.report.cone;
 
 import io.biplane.report.page.PageStyle;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.runner.cone.SpaceTime;
+import io.biplane.runner.cone.SpaceTime;
 
 import java.util.List;
 

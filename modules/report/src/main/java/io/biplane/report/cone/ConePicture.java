@@ -3,10 +3,10 @@ package io.biplane.report.cone;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.report.svg.SvgNumber;
-import io.biplane.testbed.runner.cone.SpaceTime;
-import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
-import io.biplane.testbed.runner.cone.SpaceTime.Mark;
-import io.biplane.testbed.runner.cone.SpaceTime.Silence;
+import io.biplane.runner.cone.SpaceTime;
+import io.biplane.runner.cone.SpaceTime.Arrow;
+import io.biplane.runner.cone.SpaceTime.Mark;
+import io.biplane.runner.cone.SpaceTime.Silence;
 
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.biplane.report.cone;
 
-import io.biplane.testbed.runner.cone.SpaceTime;
-import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
-import io.biplane.testbed.runner.cone.SpaceTime.Mark;
-import io.biplane.testbed.runner.cone.SpaceTime.Silence;
+import io.biplane.runner.cone.SpaceTime;
+import io.biplane.runner.cone.SpaceTime.Arrow;
+import io.biplane.runner.cone.SpaceTime.Mark;
+import io.biplane.runner.cone.SpaceTime.Silence;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.biplane.report.cone;
 
-import io.biplane.testbed.runner.cone.SpaceTime;
-import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
-import io.biplane.testbed.runner.cone.SpaceTime.Silence;
+import io.biplane.runner.cone.SpaceTime;
+import io.biplane.runner.cone.SpaceTime.Arrow;
+import io.biplane.runner.cone.SpaceTime.Silence;
 
 import java.util.Comparator;
 import java.util.IdentityHashMap;

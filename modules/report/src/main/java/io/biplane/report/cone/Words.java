@@ -1,8 +1,8 @@
 package io.biplane.report.cone;
 
 import io.biplane.report.svg.SvgNumber;
-import io.biplane.testbed.runner.cone.SpaceTime.Arrow;
-import io.biplane.testbed.runner.cone.SpaceTime.Silence;
+import io.biplane.runner.cone.SpaceTime.Arrow;
+import io.biplane.runner.cone.SpaceTime.Silence;
 
 /** What stands beside messages and between them. */
 final class Words {

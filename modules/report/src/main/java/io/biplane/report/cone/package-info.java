@@ -1,5 +1,5 @@
 /**
- * What led to something, drawn: {@link io.biplane.testbed.runner.cone.SpaceTime} as a picture in a
+ * What led to something, drawn: {@link io.biplane.runner.cone.SpaceTime} as a picture in a
  * page of its own, and as text for terminals.
  *
  * <p>Entry types: {@link io.biplane.report.cone.ConePage}, {@link io.biplane.report.cone.ConeText}.

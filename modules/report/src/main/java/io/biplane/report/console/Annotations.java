@@ -2,14 +2,14 @@ package io.biplane.report.console;
 
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.sweep.SeedRun;
-import io.biplane.testbed.runner.sweep.Sweep;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.Sweep;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -9,9 +9,9 @@ import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.timeline.Amounts;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Tick;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.PrintStream;
 import java.util.List;

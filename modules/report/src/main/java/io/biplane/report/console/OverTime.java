@@ -3,7 +3,7 @@ package io.biplane.report.console;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.Arrays;

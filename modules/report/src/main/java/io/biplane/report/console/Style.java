@@ -2,7 +2,7 @@ package io.biplane.report.console;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.RunVerdict;
+import io.biplane.runner.api.RunVerdict;
 
 /**
  * How text is marked.

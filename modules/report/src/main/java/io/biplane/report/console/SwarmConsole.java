@@ -1,13 +1,13 @@
 package io.biplane.report.console;
 
 import io.biplane.scenario.expect.Coverage;
-import io.biplane.testbed.runner.swarm.BuggifyCoverage;
-import io.biplane.testbed.runner.swarm.ChangeCoverage;
-import io.biplane.testbed.runner.swarm.Floors;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.Share;
+import io.biplane.runner.swarm.BuggifyCoverage;
+import io.biplane.runner.swarm.ChangeCoverage;
+import io.biplane.runner.swarm.Floors;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.Share;
 
 import java.io.PrintStream;
 import java.util.Arrays;

@@ -1,14 +1,14 @@
 package io.biplane.report.console;
 
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.sweep.MeasureDistribution;
-import io.biplane.testbed.runner.sweep.SeedRun;
-import io.biplane.testbed.runner.sweep.Share;
-import io.biplane.testbed.runner.sweep.Sweep;
-import io.biplane.testbed.runner.sweep.VariantStatistics;
-import io.biplane.testbed.runner.sweep.VariantStatistics.OfExpectation;
-import io.biplane.testbed.runner.sweep.VariantStatistics.OfMeasure;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.sweep.MeasureDistribution;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.Share;
+import io.biplane.runner.sweep.Sweep;
+import io.biplane.runner.sweep.VariantStatistics;
+import io.biplane.runner.sweep.VariantStatistics.OfExpectation;
+import io.biplane.runner.sweep.VariantStatistics.OfMeasure;
 
 import java.io.PrintStream;
 import java.util.ArrayList;

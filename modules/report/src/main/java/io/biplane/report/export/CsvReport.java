@@ -6,12 +6,12 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.Measure;
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,9 +8,9 @@ import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.Series;
 import io.biplane.testbed.result.Tick;
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.nio.file.Path;

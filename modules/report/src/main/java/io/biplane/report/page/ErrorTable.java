@@ -2,7 +2,7 @@ package io.biplane.report.page;
 
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.testbed.result.ErrorTotal;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 /** What clients were told whose operations did not end well; nothing when all did. */
 final class ErrorTable {

@@ -2,10 +2,10 @@ package io.biplane.report.page;
 
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

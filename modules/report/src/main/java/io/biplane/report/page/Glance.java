@@ -4,8 +4,8 @@ import io.biplane.report.picture.ClientOutages;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Silences.Silence;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.Comparator;
 import java.util.List;

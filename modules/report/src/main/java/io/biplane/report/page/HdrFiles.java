@@ -3,9 +3,9 @@ package io.biplane.report.page;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;

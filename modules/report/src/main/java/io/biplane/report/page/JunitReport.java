@@ -6,12 +6,12 @@ import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.io.StringWriter;

@@ -1,9 +1,9 @@
 package io.biplane.report.page;
 
 import io.biplane.report.picture.TimeAxis;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.StepOutcome;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.biplane.report.page;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.LinkedHashSet;
 import java.util.List;

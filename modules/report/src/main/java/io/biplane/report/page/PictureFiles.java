@@ -10,9 +10,9 @@ import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.sequence.MessagePicture;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.Lane;
-import io.biplane.testbed.runner.api.ReportWriter;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.nio.file.Path;

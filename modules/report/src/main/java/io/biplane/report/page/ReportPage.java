@@ -5,10 +5,10 @@ import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Svg;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.sweep.VariantStatistics;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.sweep.VariantStatistics;
 
 import java.util.Locale;
 import java.util.Optional;

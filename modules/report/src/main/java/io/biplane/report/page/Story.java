@@ -12,8 +12,8 @@ import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.Comparator;

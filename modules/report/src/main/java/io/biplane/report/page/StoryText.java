@@ -1,6 +1,6 @@
 package io.biplane.report.page;
 
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 import java.util.Locale;

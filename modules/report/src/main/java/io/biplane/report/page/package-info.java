@@ -2,8 +2,8 @@
  * Files a person or a machine reads after a run: {@code results.json}, {@code junit.xml},
  * {@code report.html}, {@code timeline.html}, the pictures, latencies in HdrHistogram's formats.
  *
- * <p>Entry type: {@link io.biplane.testbed.runner.api.ReportWriter}, implemented here and found as
- * services. Everything is made from a {@link io.biplane.testbed.runner.api.RunResult} alone and is
+ * <p>Entry type: {@link io.biplane.runner.api.ReportWriter}, implemented here and found as
+ * services. Everything is made from a {@link io.biplane.runner.api.RunResult} alone and is
  * byte-identical for equal results: sorted keys, no wall-clock time, no locale.
  *
  * <p>The pages are one file each without network access or script.

@@ -2,9 +2,9 @@ package io.biplane.report.past;
 
 import io.biplane.report.sweep.SweepFiles;
 import io.biplane.scenario.expect.Metric;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.Measure;
-import io.biplane.testbed.runner.sweep.VariantStatistics;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.sweep.VariantStatistics;
 
 import java.io.IOException;
 import java.io.Reader;

@@ -3,7 +3,7 @@ package io.biplane.report.picture;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.sweep.Moment;
+import io.biplane.runner.sweep.Moment;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;

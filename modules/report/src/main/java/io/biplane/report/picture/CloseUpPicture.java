@@ -5,7 +5,7 @@ import io.biplane.report.svg.Svg;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Series;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.testbed.measure.Silences.Silence;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 

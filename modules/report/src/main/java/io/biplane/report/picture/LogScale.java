@@ -3,7 +3,7 @@ package io.biplane.report.picture;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.testbed.detail.RawSample;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package io.biplane.report.picture;
 
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.runner.sweep.SeedRun;
-import io.biplane.testbed.runner.sweep.Sweep;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.Sweep;
 
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.biplane.report.picture;
 
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 

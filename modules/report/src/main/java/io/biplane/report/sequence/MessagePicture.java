@@ -8,7 +8,7 @@ import io.biplane.testbed.detail.Message;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -5,7 +5,7 @@ import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.report.svg.SvgNumber;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.biplane.report.swarm;
 
 import io.biplane.report.svg.Svg;
 import io.biplane.testbed.result.ChangesSeen;
-import io.biplane.testbed.runner.swarm.ChangeCoverage;
+import io.biplane.runner.swarm.ChangeCoverage;
 
 import java.util.stream.Collectors;
 

@@ -2,8 +2,8 @@ package io.biplane.report.swarm;
 
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.runner.swarm.PhaseOutages;
-import io.biplane.testbed.runner.swarm.Swarm;
+import io.biplane.runner.swarm.PhaseOutages;
+import io.biplane.runner.swarm.Swarm;
 
 import java.util.List;
 import java.util.Locale;

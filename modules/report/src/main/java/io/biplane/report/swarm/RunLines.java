@@ -2,10 +2,10 @@ package io.biplane.report.swarm;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.report.export.JsonText;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.SeedRun;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.SeedRun;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.biplane.report.swarm;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
 
 import java.io.StringWriter;
 import java.util.List;

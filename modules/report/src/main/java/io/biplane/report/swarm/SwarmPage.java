@@ -2,12 +2,12 @@ package io.biplane.report.swarm;
 
 import io.biplane.report.page.PageStyle;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.runner.swarm.BuggifyCoverage;
-import io.biplane.testbed.runner.swarm.Floors;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.Share;
+import io.biplane.runner.swarm.BuggifyCoverage;
+import io.biplane.runner.swarm.Floors;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.Share;
 
 import java.util.List;
 import java.util.Locale;

@@ -3,11 +3,11 @@ package io.biplane.report.sweep;
 import io.biplane.checker.history.Visible;
 import io.biplane.report.export.Exported;
 import io.biplane.scenario.expect.Bound;
-import io.biplane.testbed.runner.api.Measure;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.sweep.SeedRun;
-import io.biplane.testbed.runner.sweep.Sweep;
-import io.biplane.testbed.runner.sweep.VariantStatistics;
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.Sweep;
+import io.biplane.runner.sweep.VariantStatistics;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

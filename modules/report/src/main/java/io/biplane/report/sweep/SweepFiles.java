@@ -3,8 +3,8 @@ package io.biplane.report.sweep;
 import io.biplane.checker.history.Visible;
 import io.biplane.report.picture.OutagePicture;
 import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.sweep.Sweep;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.sweep.Sweep;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -22,13 +22,13 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
 import io.biplane.testbed.result.Tick;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.StepOutcome;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

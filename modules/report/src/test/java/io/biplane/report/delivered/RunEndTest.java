@@ -8,9 +8,9 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.Series;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.fingerprint.WholeRun;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.fingerprint.WholeRun;
 
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;

@@ -13,10 +13,10 @@ import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Tick;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.fingerprint.WholeRun;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.fingerprint.WholeRun;
 
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;

@@ -32,8 +32,8 @@ import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Series;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

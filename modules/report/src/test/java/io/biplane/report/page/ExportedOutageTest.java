@@ -3,7 +3,7 @@ package io.biplane.report.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.report.export.MetricsReport;
-import io.biplane.testbed.runner.api.RunResult;
+import io.biplane.runner.api.RunResult;
 
 import org.HdrHistogram.HistogramLogProcessor;
 import org.junit.jupiter.api.BeforeAll;

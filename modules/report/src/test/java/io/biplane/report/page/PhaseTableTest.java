@@ -8,8 +8,8 @@ import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.RawLatencyPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.WrittenLabels;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.biplane.report.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testbed.result.Series;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -18,9 +18,9 @@ import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
-import io.biplane.testbed.runner.api.CheckResult;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

@@ -7,9 +7,9 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.runner.api.RunObserver;
-import io.biplane.testbed.runner.api.VariantResult;
-import io.biplane.testbed.runner.fingerprint.WholeRun;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.fingerprint.WholeRun;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

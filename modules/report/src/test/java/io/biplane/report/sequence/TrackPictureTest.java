@@ -8,8 +8,8 @@ import io.biplane.testbed.detail.Explanations;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.history.HistoryEvent.Type;
-import io.biplane.testbed.runner.api.RunVerdict;
-import io.biplane.testbed.runner.api.VariantResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

@@ -9,12 +9,12 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.testbed.runner.api.RunHeader;
-import io.biplane.testbed.runner.api.ScenarioEngine.RunCrashed;
-import io.biplane.testbed.runner.api.ThresholdResult;
-import io.biplane.testbed.runner.sweep.SeedRun;
-import io.biplane.testbed.runner.sweep.SeedRun.Ending;
-import io.biplane.testbed.runner.sweep.Sweep;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.SeedRun.Ending;
+import io.biplane.runner.sweep.Sweep;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -13,7 +13,7 @@ import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
-import io.biplane.testbed.path.Waited;
+import io.biplane.testbed.detail.Waited;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.ChangesSeen.Count;
 import io.biplane.testbed.result.FaultWindow;

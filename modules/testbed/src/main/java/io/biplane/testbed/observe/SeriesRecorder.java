@@ -5,7 +5,7 @@ import io.biplane.kv.change.KvChange;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
-import io.biplane.testbed.path.Waited;
+import io.biplane.testbed.detail.Waited;
 import io.biplane.testbed.result.Series;
 
 import java.util.ArrayList;

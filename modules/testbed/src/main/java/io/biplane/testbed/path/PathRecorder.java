@@ -1,5 +1,7 @@
 package io.biplane.testbed.path;
 
+import io.biplane.testbed.detail.Waited;
+
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.Causes;

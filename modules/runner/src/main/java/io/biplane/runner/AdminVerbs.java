@@ -1,0 +1,483 @@
+package io.biplane.runner;
+
+import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
+import io.biplane.kvserver.change.NodeState;
+import io.biplane.kvserver.liveness.Membership;
+import io.biplane.node.drain.DrainOptions;
+import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.RangeRef;
+import io.biplane.scenario.timeline.Refusal;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.session.Row;
+import io.biplane.sql.session.StatementResult;
+import io.biplane.sql.types.Datums;
+import io.biplane.sql.types.Kind;
+import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.testbed.client.Statements;
+import io.biplane.testbed.cluster.Availability;
+import io.biplane.testbed.cluster.Location;
+import io.biplane.testbed.cluster.PlacedRange;
+import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.runner.VerbExecutor.Firing;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.step.DecommissionCheck;
+import io.biplane.runner.step.HandOvers;
+import io.biplane.runner.step.StepEffects;
+import io.biplane.runner.step.Waiting;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Verbs an administrator carries out by SQL or by the cluster's admin calls. */
+final class AdminVerbs {
+    /** An administrator waits so long for a node's answer before asking another. Our choice. */
+    private static final long ANSWER_NANOS = 10_000_000_000L;
+
+    /** From then on a node that is not live leaves without the end of its drain. Our choice. */
+    private static final long DRAIN_NANOS = 30_000_000_000L;
+
+    /**
+     * A server that drains refuses in no time, and may be the only one; so may a timeout. Our
+     * choice.
+     */
+    private static final long TURNED_AWAY_NANOS = 1_000_000_000L;
+
+    private static final String NOT_REFUSED = "was not refused";
+
+    private final World world;
+    private final TargetResolver targets;
+    private final StepEffects effects;
+    private final Waiting waiting;
+    private final HandOvers handOvers;
+
+    /** All whose decommission has begun. */
+    private final List<Leaving> marked = new ArrayList<>();
+
+    AdminVerbs(
+            World world,
+            TargetResolver targets,
+            StepEffects effects,
+            Waiting waiting,
+            HandOvers handOvers) {
+        this.world = world;
+        this.waiting = waiting;
+        this.handOvers = handOvers;
+        this.targets = targets;
+        this.effects = effects;
+    }
+
+    void addTo(VerbTable table) {
+        table.add(AdminVerb.Decommission.class, this::decommission);
+        table.add(AdminVerb.Finalize.class, this::finalizeVersion);
+        table.add(AdminVerb.SetSetting.class, this::set);
+        table.add(AdminVerb.Sql.class, this::sql);
+        table.add(AdminVerb.TransferLease.class, this::transferLease);
+        table.add(AdminVerb.TransferLeadership.class, this::transferLeadership);
+    }
+
+    void transferLease(AdminVerb.TransferLease transfer, Firing firing) {
+        move(transfer.range(), firing, HandOvers.What.LEASE, SimCluster::transferLease);
+    }
+
+    void transferLeadership(AdminVerb.TransferLeadership transfer, Firing firing) {
+        move(transfer.range(), firing, HandOvers.What.LEADERSHIP, SimCluster::transferLeadership);
+    }
+
+    /**
+     * Complete when the records of all nodes say that they are gone. None is drained or marked
+     * while any has a replica.
+     */
+    void decommission(AdminVerb.Decommission verb, Firing firing) {
+        List<Leaving> all = new ArrayList<>();
+        for (String name : firing.nodes()) {
+            SimNode machine = world.clusters().node(name);
+            for (NodeId node : StepEffects.leaving(verb, machine)) {
+                all.add(new Leaving(world.clusters().of(name), node, machine.location()));
+            }
+            if (!verb.isOfWiped()
+                    && machine.wipedNodes().stream()
+                            .anyMatch(node -> world.clusters().of(name).replicas(node) > 0)) {
+                firing.progress()
+                        .note(
+                                "step " + firing.step().id() + ": this is the node that " + name
+                                        + " has now; the one before its wipe still has replicas, and leaves with 'wiped: true'");
+            }
+        }
+        if (all.isEmpty()) {
+            verb.refusal().ifPresent(one -> firing.demands(one, Optional.empty(), NOT_REFUSED));
+            firing.progress().complete(); // what it does nothing to was told already
+            return;
+        }
+        if (isRefused(verb, all, firing)) {
+            firing.progress().complete();
+            return;
+        }
+        marked.addAll(all);
+        firing.progress()
+                .awaits(StepOutcome.Ending.NO_EFFECT, "no node was marked as decommissioning");
+        int[] left = {all.size()};
+        Runnable onEmpty = () -> {
+            if (--left[0] == 0) {
+                firing.progress()
+                        .awaits(
+                                StepOutcome.Ending.CUT_OFF,
+                                "a decommissioning node is not drained and marked");
+                dismiss(all, firing.progress()::complete);
+            }
+        };
+        for (Leaving each : all) {
+            setMembership(each.cluster(), each.node(), Membership.DECOMMISSIONING, () -> {
+                firing.progress()
+                        .awaits(
+                                StepOutcome.Ending.CUT_OFF,
+                                "replicas are left on a decommissioning node");
+                waiting.until(() -> each.cluster().replicas(each.node()) == 0, onEmpty);
+            });
+        }
+    }
+
+    /** Judges the step by the checks before it. */
+    private boolean isRefused(AdminVerb.Decommission verb, List<Leaving> all, Firing firing) {
+        // What a run omits may be the node that was to join, and less of a file is nothing worse.
+        if (verb.checks() == AdminVerb.Decommission.Checks.SKIP
+                || verb.refusal().isEmpty()
+                        && !world.scenario().omitted().steps().isEmpty()) {
+            return false;
+        }
+        Optional<String> refused = all.stream()
+                .map(Leaving::cluster)
+                .distinct()
+                .map(cluster ->
+                        new DecommissionCheck(cluster, nodes(all, cluster), nodes(marked, cluster)))
+                .flatMap(check -> check.refusal().stream())
+                .findFirst();
+        VerbExecutor.Progress progress = firing.progress();
+        refused.ifPresent(text -> progress.refused());
+        if (verb.refusal().isPresent()) {
+            firing.demands(verb.refusal().get(), refused, NOT_REFUSED);
+        } else if (refused.isPresent()) {
+            // For runs that are held to safety alone, which judge no step's answer.
+            progress.missed(StepOutcome.Ending.NO_EFFECT, "it was refused");
+            progress.check(
+                    Outcome.BROKEN,
+                    firing.demand(),
+                    "refused: " + refused.get()
+                            + " (add a node before, or wait for one with 'checks: skip')");
+        }
+        return refused.isPresent();
+    }
+
+    private static List<NodeId> nodes(List<Leaving> all, SimCluster cluster) {
+        return all.stream()
+                .filter(each -> each.cluster() == cluster)
+                .map(Leaving::node)
+                .toList();
+    }
+
+    private record Leaving(SimCluster cluster, NodeId node, Location location) {}
+
+    /** One after the other. The balancer may still name one that was drained just before. */
+    private void dismiss(List<Leaving> left, Runnable done) {
+        if (left.isEmpty()) {
+            done.run();
+            return;
+        }
+        Leaving first = left.get(0);
+        Runnable next = () -> {
+            first.location().decommissioned(first.node());
+            dismiss(left.subList(1, left.size()), done);
+        };
+        drain(
+                first.cluster(),
+                first.location().machine(),
+                first.node(),
+                () -> setMembership(
+                        first.cluster(), first.node(), Membership.DECOMMISSIONED, next));
+    }
+
+    /**
+     * So that it has no clients and no leases of descriptors. Source: docs/reference/operations.md
+     * §3.
+     */
+    private void drain(SimCluster cluster, SimNode machine, NodeId node, Runnable next) {
+        if (!machine.isReady() || !machine.id().equals(Optional.of(node))) {
+            next.run();
+            return;
+        }
+        Once end = new Once();
+        machine.drain(DrainOptions.DEFAULT, outcome -> end.run(next));
+        BooleanSupplier isNotWaitedFor = () ->
+                end.isOver || Availability.shown(cluster, machine) != NodeState.DECOMMISSIONING;
+        world.simulation()
+                .after(DRAIN_NANOS, () -> waiting.until(isNotWaitedFor, () -> end.run(next)));
+    }
+
+    /** A node that does not answer may be cut off or paused: then the next one is asked. */
+    private void setMembership(
+            SimCluster cluster, NodeId node, Membership membership, Runnable stored) {
+        waiting.forOperatorsNode(cluster, again -> {
+            Optional<SimNode> asked = cluster.operatorsNode();
+            Once answer = new Once();
+            cluster.setMembership(
+                    node, membership, isStored -> answer.run(isStored ? stored : again));
+            BooleanSupplier isNotWaitedFor =
+                    () -> answer.isOver || !cluster.operatorsNode().equals(asked);
+            world.simulation()
+                    .after(
+                            ANSWER_NANOS,
+                            () -> waiting.until(isNotWaitedFor, () -> answer.run(again)));
+        });
+    }
+
+    /** Of an answer and the end of the wait for it, the first counts. */
+    private static final class Once {
+        private boolean isOver;
+
+        void run(Runnable next) {
+            if (!isOver) {
+                isOver = true;
+                next.run();
+            }
+        }
+    }
+
+    void finalizeVersion(AdminVerb.Finalize finalize, Firing firing) {
+        String name = finalize.virtualCluster();
+        if (finalize.refusal().isEmpty()
+                && world.clusters()
+                        .of(name)
+                        .activeVersion(world.clusters().addressOf(name))
+                        .equals(finalize.version())) {
+            firing.missed(
+                    StepOutcome.Ending.NO_EFFECT,
+                    name + " was at " + finalize.version() + " already");
+        }
+        runAgainIfLost(
+                finalize.virtualCluster(),
+                "SET CLUSTER SETTING version = '" + finalize.version() + "'",
+                firing);
+    }
+
+    void set(AdminVerb.SetSetting set, Firing firing) {
+        runAgainIfLost(
+                set.virtualCluster(),
+                "SET CLUSTER SETTING " + set.setting() + " = '" + set.value().replace("'", "''")
+                        + "'",
+                firing);
+    }
+
+    void sql(AdminVerb.Sql sql, Firing firing) {
+        VerbExecutor.Progress progress = firing.progress();
+        run(sql.virtualCluster(), sql.statement(), sql.rows(), firing, lost -> {
+            String unknown = lost.message() + "; the statement may have been carried out";
+            // No fault of the timeline need be behind a 40003, so it is more than a note.
+            if (sql.rows().isPresent()
+                    || sql.refusal().isPresent()
+                    || lost.state() != SqlState.CONNECTION_FAILURE) {
+                progress.check(Outcome.UNKNOWN, firing.demand(), unknown);
+            } else {
+                firing.missed(StepOutcome.Ending.UNKNOWN, unknown);
+            }
+            progress.complete();
+        });
+    }
+
+    private void runAgainIfLost(String virtualCluster, String statement, Firing firing) {
+        waiting.forOperatorsNode(
+                world.clusters().of(virtualCluster),
+                again -> run(virtualCluster, statement, Optional.empty(), firing, lost -> {
+                    firing.progress()
+                            .note("step " + firing.step().id() + ": " + lost.message()
+                                    + "; it is sent again");
+                    if (isTurnedAway(lost, virtualCluster, firing)
+                            || lost.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
+                        world.simulation().after(TURNED_AWAY_NANOS, again);
+                    } else {
+                        again.run();
+                    }
+                }));
+    }
+
+    /**
+     * Complete when the lease or leadership has arrived or was refused, or is not waited for any
+     * more.
+     */
+    private void move(RangeRef reference, Firing firing, HandOvers.What what, HandOver handOver) {
+        VerbExecutor.Progress progress = firing.progress();
+        Optional<PlacedRange> range = targets.range(reference);
+        SimNode to = world.clusters().node(firing.nodes().get(0));
+        if (range.isEmpty()) {
+            progress.missed(StepOutcome.Ending.NOBODY, "there is no such range");
+            progress.check(Outcome.BROKEN, firing.demand(), "there is no such range");
+            progress.complete();
+        } else if (effects.idle(firing.step().verb(), to).isPresent()) {
+            progress.complete();
+        } else {
+            String name = what == HandOvers.What.LEASE ? "the lease" : "leadership";
+            String absent = name + " of " + reference + " did not go to " + to.name();
+            progress.awaits(StepOutcome.Ending.NO_EFFECT, absent);
+            handOvers.ask(
+                    what,
+                    range.get().id(),
+                    to,
+                    () -> to.id()
+                            .ifPresent(node -> handOver.begin(
+                                    range.get().cluster(), range.get().id(), node)),
+                    new HandOvers.Listener() {
+                        @Override
+                        public void arrived() {
+                            progress.complete();
+                        }
+
+                        @Override
+                        public void refused(String reason) {
+                            // Its holder sees no more of a dead node than that it lags.
+                            String why = to.isRunning() ? reason : to.name() + " does not run";
+                            firing.missed(
+                                    StepOutcome.Ending.NO_EFFECT,
+                                    name + " of " + reference + " stays where it is: " + why);
+                            progress.complete();
+                        }
+
+                        @Override
+                        public void givenUp(String when) {
+                            firing.missed(StepOutcome.Ending.NO_EFFECT, absent + " " + when);
+                            progress.giveUp();
+                        }
+                    });
+        }
+    }
+
+    /** Asks whoever has the lease or leadership of a range to hand it over. */
+    private interface HandOver {
+        void begin(SimCluster cluster, RangeId range, NodeId to);
+    }
+
+    private void run(
+            String virtualCluster,
+            String statement,
+            Optional<List<List<String>>> rows,
+            Firing firing,
+            Consumer<SqlError> lost) {
+        VerbExecutor.Progress progress = firing.progress();
+        Optional<?> asked = world.clusters()
+                .of(virtualCluster)
+                .runSql(
+                        world.clusters().addressOf(virtualCluster),
+                        statement,
+                        result -> result.error()
+                                .filter(error -> isLost(error, firing)
+                                        || isTurnedAway(error, virtualCluster, firing))
+                                .ifPresentOrElse(lost, () -> {
+                                    judge(result, rows, firing);
+                                    progress.complete();
+                                }));
+        if (asked.isEmpty()) {
+            progress.check(Outcome.BROKEN, firing.demand(), "no node is up to run: " + statement);
+            progress.complete();
+        }
+    }
+
+    /** Whether nobody knows what became of the statement, and that is not what the step expects. */
+    private static boolean isLost(SqlError error, Firing firing) {
+        boolean isOpen = error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
+                || error.message().equals(CoordinatorPort.WaitForSetting.TIMED_OUT);
+        return error.state() == SqlState.CONNECTION_FAILURE || isOpen && !isWanted(error, firing);
+    }
+
+    /**
+     * Whether a server that drains, or is started anew, has turned away what any other would do.
+     */
+    private boolean isTurnedAway(SqlError error, String virtualCluster, Firing firing) {
+        String name = world.clusters().addressOf(virtualCluster);
+        SimCluster cluster = world.clusters().of(virtualCluster);
+        boolean isComing = error.state() == SqlState.CONNECTION_EXCEPTION
+                && cluster.operatorsNode()
+                        .filter(asked -> cluster.versionOrder().hasService(asked.name(), name))
+                        .isPresent();
+        return (error.state() == SqlState.ADMIN_SHUTDOWN || isComing)
+                && !(firing.step().verb() instanceof AdminVerb.Sql)
+                && !isWanted(error, firing);
+    }
+
+    private static boolean isWanted(SqlError error, Firing firing) {
+        return firing.step()
+                .verb()
+                .refusal()
+                .filter(wanted -> wanted.matches(error.code(), error.message()))
+                .isPresent();
+    }
+
+    private static void judge(
+            StatementResult result, Optional<List<List<String>>> rows, Firing firing) {
+        VerbExecutor.Progress progress = firing.progress();
+        String name = firing.demand();
+        Optional<Refusal> refusal = firing.step().verb().refusal();
+        if (result.error().isPresent()) {
+            progress.refused();
+        }
+        if (refusal.isPresent()) {
+            boolean asWanted = result.error()
+                    .filter(error -> refusal.get().matches(error.code(), error.message()))
+                    .isPresent();
+            progress.check(
+                    asWanted ? Outcome.HELD : Outcome.BROKEN,
+                    name,
+                    result.error().map(AdminVerbs::text).orElse("was not refused"));
+        } else if (result.error().isPresent()) {
+            progress.check(Outcome.BROKEN, name, text(result.error().get()));
+        } else if (Statements.isForgotten(result)) {
+            progress.check(
+                    Outcome.BROKEN,
+                    name,
+                    result.commandTag() + " does nothing, as each step has a session of its own;"
+                            + " leave it out, or change a cluster setting with set_setting");
+        } else if (rows.isPresent() && result.columns().isEmpty()) {
+            progress.check(
+                    Outcome.BROKEN,
+                    name,
+                    "the answer is " + result.commandTag() + ", which has no rows to compare; add"
+                            + " RETURNING, or leave out 'rows'");
+        } else if (rows.isPresent()) {
+            List<List<String>> seen = textRows(result);
+            progress.check(
+                    seen.equals(rows.get()) ? Outcome.HELD : Outcome.BROKEN,
+                    name,
+                    seen.equals(rows.get())
+                            ? seen.size() + (seen.size() == 1 ? " row" : " rows") + " as expected"
+                            : "rows were " + seen);
+        }
+    }
+
+    private static String text(SqlError error) {
+        String position = error.position() > 0 ? " at character " + error.position() : "";
+        return "refused: " + error.code() + " " + error.message() + position
+                + (error.hint().isEmpty() ? "" : " (" + error.hint() + ")");
+    }
+
+    private static List<List<String>> textRows(StatementResult result) {
+        List<List<String>> rows = new ArrayList<>();
+        for (Row row : result.rows()) {
+            List<String> values = new ArrayList<>();
+            for (int i = 0; i < row.size(); i++) {
+                Kind kind = result.columns().get(i).type().kind();
+                // As a file spells a truth value; all else as psql shows it.
+                values.add(
+                        row.isNull(i)
+                                ? "NULL"
+                                : row.value(i) instanceof Boolean truth
+                                        ? truth.toString()
+                                        : Datums.format(kind, row.value(i)));
+            }
+            rows.add(values);
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,80 @@
+package io.biplane.runner;
+
+import io.biplane.scenario.timeline.Condition;
+import io.biplane.scenario.timeline.Target;
+import io.biplane.testbed.cluster.Availability;
+import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.observe.RunRecorder;
+
+import java.util.List;
+
+/** Answers whether a state that a step waits for holds now. */
+final class Conditions {
+    private final World world;
+    private final TargetResolver targets;
+    private final RunRecorder recorder;
+
+    Conditions(World world, TargetResolver targets, RunRecorder recorder) {
+        this.world = world;
+        this.targets = targets;
+        this.recorder = recorder;
+    }
+
+    /** Whether a step's condition holds now. */
+    boolean holds(String step, Condition condition) {
+        if (condition instanceof Condition.Event event) {
+            return recorder.countSinceZero(event.kind()) > 0;
+        }
+        if (condition instanceof Condition.Finalized finalized) {
+            SimCluster cluster = world.clusters().of(finalized.virtualCluster());
+            String name = world.clusters().addressOf(finalized.virtualCluster());
+            return finalized
+                    .version()
+                    .map(version -> cluster.activeVersion(name).isAtLeast(version))
+                    .orElseGet(() -> recorder.isFinalized(cluster.fullName(name)));
+        }
+        if (condition instanceof Condition.AllBinaries binaries) {
+            List<SimNode> running = world.clusters().nodes().stream()
+                    .filter(node -> node.isRunning() && node.location().isMember())
+                    .toList();
+            return !running.isEmpty()
+                    && running.stream()
+                            .allMatch(node ->
+                                    node.isReady() && node.binary().isAtLeast(binaries.version()));
+        }
+        Condition.Node node = (Condition.Node) condition;
+        if (node.node() instanceof Target.Group group
+                && group.kind() == Target.GroupKind.ANY_NODE) {
+            // Nothing is drawn here: a draw is among nodes that run, and would miss the one meant.
+            return targets.membersOf(group).stream().anyMatch(some -> is(some, node.state()));
+        }
+        if (node.node() instanceof Target.OfRange role
+                && role.role() == Target.RangeRole.LEASEHOLDER) {
+            // A lease outlives its holder's process, at which no verb is aimed.
+            return targets.range(role.range())
+                    .flatMap(range -> range.cluster()
+                            .leaseholder(range.id())
+                            .flatMap(range.cluster()::nodeOf))
+                    .filter(holder -> is(holder, node.state()))
+                    .isPresent();
+        }
+        return targets.resolve(step, List.of(List.of(node.node())), any -> true)
+                .filter(sides -> sides.get(0).stream()
+                        .allMatch(name -> is(world.clusters().node(name), node.state())))
+                .isPresent();
+    }
+
+    private boolean is(SimNode node, Condition.NodeState state) {
+        return switch (state) {
+            case LIVE -> node.isReady() && !node.isDraining();
+            case DRAINING -> node.isDraining() && !node.isDrained();
+            case DRAINED -> node.isDrained();
+            case DOWN -> !node.isRunning();
+            case SUSPECT, DEAD ->
+                Availability.shown(world.clusters().of(node.name()), node)
+                        .name()
+                        .equals(state.name());
+        };
+    }
+}

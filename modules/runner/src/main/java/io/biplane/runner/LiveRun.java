@@ -1,0 +1,136 @@
+package io.biplane.runner;
+
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.cause.Voters;
+import io.biplane.testbed.client.OperationListener;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.observe.RunRecorder;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.budget.ClusterHealth;
+import io.biplane.runner.step.Waiting;
+
+import java.util.List;
+
+/**
+ * A scenario's world that somebody looks at and takes part in: it has no horizon and no verdict,
+ * and steps are added while it goes on. Methods are control, to be called between {@code run…}
+ * calls or from control events.
+ *
+ * <pre>
+ *   create → setUp → start → (begin)* → close
+ * </pre>
+ */
+public final class LiveRun implements AutoCloseable {
+    private final Scenario scenario;
+    private final RunObserver observer;
+    private final World world;
+    private final RunRecorder recorder;
+    private final Voters voters = new Voters();
+    private final TargetResolver targets;
+    private final VerbExecutor executor;
+    private long zeroNanos;
+
+    /**
+     * The world of a scenario, with nothing booted.
+     *
+     * @param observer told of steps and notes, with times since {@link #start}
+     */
+    public LiveRun(Scenario scenario, RunObserver observer) {
+        this.scenario = scenario;
+        this.observer = observer;
+        this.world = new World(new World.Plan(scenario, false), OperationListener.NONE, made -> {});
+        this.recorder = new RunRecorder(
+                List.of(),
+                scenario.environment().disk().sync().toString(),
+                world.clusters()::machineOf,
+                (atNanos, host, change) -> voters.change(atNanos, host, change, world.clusters()));
+        this.targets = new TargetResolver(
+                scenario, world.clusters(), world.loads()::gatewayOf, simulation()::random);
+        this.executor = new VerbExecutor(world, new Waiting(simulation()), targets);
+    }
+
+    public Simulation simulation() {
+        return world.simulation();
+    }
+
+    public SimClusters clusters() {
+        return world.clusters();
+    }
+
+    /**
+     * Boots the clusters and makes the loads' tables; drives the simulation.
+     *
+     * @throws io.biplane.testbed.client.SetUpFailed when the clusters do not get ready
+     */
+    public void setUp() {
+        world.setUp(() -> {});
+        if (!scenario.loads().isEmpty()) {
+            // Otherwise who comes first is a person, who is slower than that.
+            world.settle();
+        }
+    }
+
+    /** Starts loads and timeline: now is their zero. */
+    public void start() {
+        zeroNanos = simulation().nowNanos();
+        boolean waits = scenario.timeline().stream()
+                .anyMatch(step -> step.trigger() instanceof StepTrigger.When);
+        if (waits) {
+            // It keeps what it saw, which a session that goes on for days has no room for.
+            simulation().trace().onStateChange(recorder);
+            recorder.startAt(zeroNanos);
+        }
+        ClusterHealth health = new ClusterHealth(
+                clusters(), targets::nameOf, scenario.loads(), world.loads()::samplesWithWaiting);
+        Timeline timeline = timeline(scenario.timeline());
+        // First, so that a window is judged before a fault that is due at its end.
+        timeline.keep(
+                scenario.budget().quiet(),
+                window -> health.atEndOf(window, voters::changedAtNanos));
+        timeline.start();
+        world.loads().start();
+        for (LoadSpec load : scenario.loads()) {
+            // The cluster goes on, and would seem to feel nothing of later faults.
+            long untilNanos = load.arrivals().untilNanos();
+            simulation()
+                    .after(
+                            untilNanos,
+                            () -> observer.note(untilNanos, "load " + load.name() + " has ended"));
+        }
+    }
+
+    /**
+     * Begins a step that came later; it fires when its trigger says so, at once if its time has
+     * gone by.
+     *
+     * @param step of a scenario with the same clusters, with an id that no other step has
+     */
+    public void begin(TimelineStep step) {
+        timeline(List.of(step)).start();
+    }
+
+    private Timeline timeline(List<TimelineStep> steps) {
+        return new Timeline(
+                simulation(),
+                steps,
+                executor,
+                new Conditions(world, targets, recorder),
+                observer,
+                zeroNanos);
+    }
+
+    /** When the loads and the timeline began, in simulation time. */
+    public long zeroNanos() {
+        return zeroNanos;
+    }
+
+    /** Ends all processes. */
+    @Override
+    public void close() {
+        world.simulation().close();
+    }
+}

@@ -1,0 +1,35 @@
+package io.biplane.runner;
+
+import io.biplane.testbed.client.ClientConfig;
+import io.biplane.testbed.client.OperationListener;
+import io.biplane.testbed.client.Pending;
+import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.path.PathRecorder;
+import io.biplane.runner.api.RunObserver;
+
+/** Tells the recorder of paths when operations begin and end, and the observer when they end. */
+record PathListener(PathRecorder paths, RunObserver observer) implements OperationListener {
+    @Override
+    public void begins(ClientConfig client, Pending pending) {
+        paths.begins(client.name(), pending.dueAtNanos());
+    }
+
+    @Override
+    public void ended(
+            ClientConfig client,
+            Pending pending,
+            long atNanos,
+            Samples.Outcome outcome,
+            Entry entry) {
+        RawSample sample = new RawSample(
+                client.load().name(),
+                pending.operation().f(),
+                pending.dueAtNanos(),
+                atNanos - pending.dueAtNanos(),
+                VariantOutcome.ending(outcome));
+        long sentAtNanos = pending.firstSentAtNanos() < 0 ? atNanos : pending.firstSentAtNanos();
+        paths.ended(client.name(), sample, sentAtNanos, entry);
+        observer.operation(client.name(), sample);
+    }
+}

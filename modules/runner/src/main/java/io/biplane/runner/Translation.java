@@ -1,0 +1,370 @@
+package io.biplane.runner;
+
+import io.biplane.base.id.NodeId;
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.node.supervisor.EngineKind;
+import io.biplane.scenario.model.Arrivals;
+import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.NodeSpec;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.SettingSpec;
+import io.biplane.scenario.model.StorageSpec;
+import io.biplane.scenario.model.VirtualClusterSpec;
+import io.biplane.scenario.model.WorkloadSpec;
+import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.LinkNoise;
+import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.RangeRef;
+import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.settings.registry.SettingAssignment;
+import io.biplane.testbed.client.LoadConfig;
+import io.biplane.testbed.client.Schedule;
+import io.biplane.testbed.client.Selection;
+import io.biplane.testbed.cluster.ClusterConfig;
+import io.biplane.testbed.cluster.NodeConfig;
+import io.biplane.testbed.cluster.NodeVolume;
+import io.biplane.testbed.cluster.RangePin;
+import io.biplane.testbed.cluster.VirtualClusterConfig;
+import io.biplane.testbed.fault.Impairment;
+import io.biplane.testbed.fault.Noise;
+import io.biplane.testbed.result.FaultWindow.Action;
+import io.biplane.testbed.result.FaultWindow.ClockError;
+import io.biplane.testbed.result.FaultWindow.Subject;
+import io.biplane.runner.own.OwnClass;
+import io.biplane.testbed.workload.AppendWorkload;
+import io.biplane.testbed.workload.BankWorkload;
+import io.biplane.testbed.workload.KvWorkload;
+import io.biplane.testbed.workload.RecordsWorkload;
+import io.biplane.testbed.workload.Workload;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** What the language's model means to the test bed: clusters and loads. */
+public final class Translation {
+    /**
+     * What a usual request takes of a link and a processor, and a lost packet of TCP. Our choice.
+     */
+    private static final int REQUEST_BYTES = 500;
+
+    private static final long REQUEST_NANOS = 200_000L;
+    private static final long RESEND_NANOS = 200_000_000L;
+
+    /** What an account begins with. Source: our choice; the sum matters, not its size. */
+    private static final long INITIAL_BALANCE = 1_000;
+    /**
+     * Largest amount of a transfer. Source: {@code cockroach workload bank} draws below 1,000; ours
+     * keeps balances positive longer.
+     */
+    private static final int TRANSFER_MAX = 5;
+    /** Share of audits in bank. Source: our choice, an audit reads every row. */
+    private static final int BANK_READ_PERCENT = 10;
+
+    private Translation() {}
+
+    /** A load as its clients take it. */
+    public static LoadConfig load(LoadSpec load) {
+        Arrivals arrivals = load.arrivals();
+        return new LoadConfig(
+                load.name(),
+                load.virtualCluster(),
+                workload(load),
+                load.clients(),
+                new Schedule(
+                        arrivals.model() == Arrivals.Model.CLOSED,
+                        arrivals.ratePerSecond(),
+                        arrivals.fromNanos(),
+                        arrivals.untilNanos(),
+                        arrivals.rampNanos(),
+                        selection(arrivals),
+                        load.workload().isOwn()),
+                load.timeoutNanos());
+    }
+
+    /** For people clients and operations count from 1. */
+    private static Selection selection(Arrivals arrivals) {
+        return new Selection(arrivals.only().stream()
+                .map(some ->
+                        new Selection.Stretch(some.client() - 1, some.first() - 1, some.last() - 1))
+                .toList());
+    }
+
+    /** What a verb does, as results tell it. */
+    static Action action(Verb verb) {
+        VerbFacts facts = verb.facts();
+        return new Action(
+                facts.word(),
+                facts.fault(),
+                facts.heals(),
+                subject(verb),
+                delayNanos(verb),
+                clockError(verb),
+                verb instanceof MachineFault.DamageDisk damage
+                        ? Optional.of(volume(damage).store())
+                        : Optional.empty());
+    }
+
+    static Impairment impairment(NetworkFault.SlowNetwork slow) {
+        LinkNoise noise = slow.noise();
+        return new Impairment(
+                slow.extra(),
+                slow.lossFraction(),
+                slow.burstNanos(),
+                slow.bytesPerSecond(),
+                new Noise(
+                        noise.reorderFraction(),
+                        noise.reorderBy(),
+                        noise.duplicateFraction(),
+                        noise.corruptFraction(),
+                        noise.undetectedFraction()));
+    }
+
+    static NodeVolume volume(MachineFault.DamageDisk verb) {
+        return switch (verb.store()) {
+            case RECORDS -> NodeVolume.RECORDS;
+            case LOG -> NodeVolume.LOG;
+            case SNAPSHOTS -> NodeVolume.SNAPSHOTS;
+            case ROWS -> NodeVolume.ROWS;
+        };
+    }
+
+    private static ClockError clockError(Verb verb) {
+        if (verb instanceof MachineFault.ClockJump jump) {
+            return new ClockError(jump.byNanos(), 0);
+        }
+        return verb instanceof MachineFault.ClockSkew skew
+                ? new ClockError(0, skew.driftPpm())
+                : ClockError.NONE;
+    }
+
+    /** Good enough to tell a grave fault from a slight one, and no more. */
+    private static long delayNanos(Verb verb) {
+        if (verb instanceof NetworkFault.SlowNetwork slow) {
+            double sendNanos =
+                    slow.bytesPerSecond() == 0 ? 0 : REQUEST_BYTES * 1e9 / slow.bytesPerSecond();
+            double lateNanos =
+                    slow.noise().reorderFraction() * slow.noise().reorderBy().meanNanos();
+            double copyNanos = slow.noise().duplicateFraction() * sendNanos;
+            return slow.spoiledFraction() >= 1
+                    ? Action.STOPS
+                    : slow.extra().meanNanos()
+                            + (long) (slow.spoiledFraction() * RESEND_NANOS
+                                    + sendNanos
+                                    + lateNanos
+                                    + copyNanos);
+        }
+        if (verb instanceof MachineFault.SlowDisk slow) {
+            return slow.sync().meanNanos();
+        }
+        if (verb instanceof MachineFault.SlowCpu slow) {
+            return (long) (slow.factor() * REQUEST_NANOS);
+        }
+        if (verb instanceof MachineFault.HeapPressure pressure) {
+            return pressure.pause().meanNanos();
+        }
+        if (verb instanceof MachineFault.LoseCores) {
+            return REQUEST_NANOS;
+        }
+        boolean isUnfelt = verb instanceof MachineFault.OfClock
+                || verb instanceof MachineFault.TornTail
+                || verb instanceof MachineFault.LostSync
+                || verb instanceof MachineFault.DamageDisk;
+        return isUnfelt ? 0 : Action.STOPS;
+    }
+
+    private static Subject subject(Verb verb) {
+        if (verb instanceof MachineFault.OfClock) {
+            return Subject.CLOCK;
+        }
+        if (verb instanceof MachineFault.StallActor) {
+            return Subject.ACTOR;
+        }
+        if (verb instanceof MachineFault.OfProcessor || verb instanceof ClientFault.PauseClients) {
+            return Subject.PROCESSOR;
+        }
+        if (verb instanceof MachineFault.OfDisk) {
+            return Subject.DISK;
+        }
+        if (verb instanceof NetworkFault.SlowNetwork slow && slow.spoiledFraction() == 0) {
+            return Subject.LATENCY;
+        }
+        if (verb instanceof NetworkFault) {
+            return Subject.LINK;
+        }
+        if (verb instanceof AdminVerb.TransferLease
+                || verb instanceof AdminVerb.TransferLeadership) {
+            return Subject.RANGE;
+        }
+        return verb instanceof AdminVerb.Sql ? Subject.VIRTUAL_CLUSTER : Subject.NODE;
+    }
+
+    /** The workload a load asks for, on a table that is called as the load. */
+    private static Workload workload(LoadSpec load) {
+        String table = load.name();
+        WorkloadSpec spec = load.workload();
+        if (spec instanceof WorkloadSpec.Kv kv) {
+            return new KvWorkload(
+                    table,
+                    new KvWorkload.Options(
+                            kv.keys(),
+                            kv.queries().readPercent(),
+                            kv.queries().spanPercent(),
+                            kv.queries().statements(),
+                            kv.valueBytes()));
+        }
+        if (spec instanceof WorkloadSpec.Bank bank) {
+            return new BankWorkload(
+                    table,
+                    new BankWorkload.Options(
+                            bank.accounts(), INITIAL_BALANCE, TRANSFER_MAX, BANK_READ_PERCENT));
+        }
+        if (spec instanceof WorkloadSpec.Records records) {
+            return new RecordsWorkload(
+                    table,
+                    new RecordsWorkload.Options(
+                            records.rows(),
+                            records.readPercent(),
+                            records.schemaChangePercent(),
+                            records.hasIndex()));
+        }
+        if (spec instanceof WorkloadSpec.Append append) {
+            return new AppendWorkload(
+                    table,
+                    new AppendWorkload.Options(
+                            append.lists(),
+                            append.txnLengthMax(),
+                            append.think(),
+                            append.writesMax(),
+                            load.clients(),
+                            load.arrivals().model() == Arrivals.Model.CLOSED));
+        }
+        if (spec instanceof WorkloadSpec.Own own) {
+            return OwnClass.workloadOf(own.className());
+        }
+        throw new InvariantViolation("no clients for " + spec);
+    }
+
+    /**
+     * Loads as their tables have to be made, so that ids are as the layout expects even where all
+     * lie in one virtual cluster: virtual cluster by virtual cluster and in each in file order,
+     * those of the system last.
+     */
+    static List<LoadSpec> inOrderOfTables(Scenario scenario) {
+        List<String> order = scenario.clusters().stream()
+                .flatMap(cluster -> cluster.virtualClusters().stream()
+                        .map(VirtualClusterSpec::name)
+                        .map(name -> scenario.fullName(cluster, name)))
+                .toList();
+        return scenario.loads().stream()
+                // A workload of the user's may make any number of tables.
+                .sorted(Comparator.comparing(load -> load.workload().isOwn()))
+                .sorted(Comparator.comparingInt(load -> {
+                    int index = order.indexOf(load.virtualCluster());
+                    return index < 0 ? order.size() : index;
+                }))
+                .toList();
+    }
+
+    /** A machine of a cluster. */
+    static NodeConfig node(ClusterSpec cluster, NodeSpec node) {
+        return NodeConfig.of(node.number())
+                .at(node.region(), node.zone())
+                .withCores(cluster.cores());
+    }
+
+    /**
+     * The clusters of a scenario; only of several each has a name. Spare machines are added later.
+     */
+    static List<ClusterConfig> clusters(Scenario scenario) {
+        return scenario.clusters().size() == 1
+                ? List.of(cluster(scenario, scenario.clusters().get(0)))
+                : scenario.clusters().stream()
+                        .map(spec -> cluster(scenario, spec).named(spec.name()))
+                        .toList();
+    }
+
+    private static ClusterConfig cluster(Scenario scenario, ClusterSpec spec) {
+        List<NodeConfig> nodes = new ArrayList<>();
+        for (NodeSpec node : spec.founders()) {
+            nodes.add(node(spec, node));
+        }
+        List<VirtualClusterConfig> virtualClusters = new ArrayList<>();
+        for (VirtualClusterSpec virtualCluster : spec.virtualClusters()) {
+            virtualClusters.add(new VirtualClusterConfig(
+                    virtualCluster.name(),
+                    tables(scenario, spec, virtualCluster.name()),
+                    virtualCluster.ranges(),
+                    Optional.of(virtualCluster.version()),
+                    assignments(virtualCluster.settings())));
+        }
+        EngineKind engine = spec.storage().engine() == StorageSpec.Engine.HEAP
+                ? EngineKind.HEAP
+                : EngineKind.CHRONICLE;
+        return new ClusterConfig(
+                nodes,
+                spec.version(),
+                spec.virtualized(),
+                virtualClusters,
+                assignments(spec.settings()),
+                new ClusterConfig.Storage(
+                        spec.storage().replicationFactor(),
+                        engine,
+                        spec.storage().cacheBytes(),
+                        scenario.environment().timings(),
+                        pins(scenario, spec),
+                        scenario.environment().processes().start()));
+    }
+
+    /** One at least, unless its id would be the next load's: nobody makes it. */
+    private static int tables(Scenario scenario, ClusterSpec spec, String virtualCluster) {
+        int loads = tablesOf(scenario, scenario.fullName(spec, virtualCluster)).size();
+        return spec.virtualized() || scenario.loads().isEmpty() ? Math.max(1, loads) : loads;
+    }
+
+    /** Those of whole tables first: one range's own nodes go before its table's. */
+    private static List<RangePin> pins(Scenario scenario, ClusterSpec spec) {
+        return spec.storage().pins().stream()
+                .sorted(Comparator.comparing(pin -> !pin.isWholeTable()))
+                .map(pin -> new RangePin(
+                        which(scenario, spec, pin),
+                        pin.nodes().stream()
+                                .map(name -> spec.node(name).orElseThrow().number())
+                                .map(NodeId::new)
+                                .toList()))
+                .toList();
+    }
+
+    private static RangePin.Which which(Scenario scenario, ClusterSpec spec, StorageSpec.Pin pin) {
+        if (pin.range() instanceof RangeRef.OfTable table) {
+            List<String> tables =
+                    tablesOf(scenario, scenario.fullName(spec, table.virtualCluster()));
+            return new RangePin.Table(
+                    table.virtualCluster(),
+                    tables.indexOf(table.table()),
+                    pin.isWholeTable() ? 0 : table.index());
+        }
+        boolean isMeta = pin.range() instanceof RangeRef.OfSystem system
+                && system.range() == RangeRef.SystemRange.META;
+        return isMeta ? new RangePin.Meta() : new RangePin.Liveness();
+    }
+
+    /** In the order of their ids. Each load has a table of its own, called as it is. */
+    static List<String> tablesOf(Scenario scenario, String virtualCluster) {
+        return inOrderOfTables(scenario).stream()
+                .filter(load -> load.virtualCluster().equals(virtualCluster))
+                .map(LoadSpec::name)
+                .toList();
+    }
+
+    private static List<SettingAssignment> assignments(List<SettingSpec> settings) {
+        return settings.stream()
+                .map(setting -> new SettingAssignment(setting.name(), setting.value()))
+                .toList();
+    }
+}

@@ -1,0 +1,480 @@
+package io.biplane.runner;
+
+import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.expect.ChangeKinds;
+import io.biplane.scenario.expect.Check;
+import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.model.Fork;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.cause.Explainer;
+import io.biplane.testbed.client.Loads;
+import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.detail.Details;
+import io.biplane.testbed.detail.MessageLog;
+import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
+import io.biplane.testbed.observe.RunRecorder;
+import io.biplane.testbed.result.ErrorTotal;
+import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.Lane;
+import io.biplane.testbed.result.OperationTotal;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.result.Phase;
+import io.biplane.testbed.result.Tick;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult.AfterFaults;
+import io.biplane.runner.expect.LoadMeasures;
+import io.biplane.runner.expect.ThresholdEvaluator;
+import io.biplane.runner.expect.UnansweredLoads;
+import io.biplane.runner.expect.UnmetOverrides;
+import io.biplane.runner.expect.WarmUps;
+import io.biplane.runner.expect.WatchedChecks;
+import io.biplane.runner.expect.Windows;
+import io.biplane.runner.own.WrongStatements;
+import io.biplane.runner.swarm.Disturbances;
+import io.biplane.testbed.verdict.Finding;
+import io.biplane.testbed.verdict.Phases;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Turns what a run left behind into its result. */
+final class VariantOutcome {
+    private final Scenario scenario;
+    private final RunRecorder recorder;
+    private final Loads loads;
+    private final Timeline timeline;
+    /** As they were before everything was healed for the final reads. */
+    private final List<CheckResult> demands;
+
+    private final List<FaultWindow> faults;
+    private final List<StepOutcome> steps;
+    private final WarmUps warmUps;
+    private final long endNanos;
+
+    VariantOutcome(
+            Scenario scenario,
+            RunRecorder recorder,
+            Loads loads,
+            Timeline timeline,
+            List<FaultWindow> faults,
+            long endNanos) {
+        this.scenario = scenario;
+        this.recorder = recorder;
+        this.loads = loads;
+        this.timeline = timeline;
+        this.faults = faults;
+        this.steps = timeline.outcomes(endNanos);
+        this.demands = timeline.checks();
+        this.warmUps = new WarmUps(scenario, loads::connectedAtNanos);
+        this.endNanos = endNanos;
+    }
+
+    /** A run that never got as far as its zero: it failed with nothing measured. */
+    static VariantResult ofFailedSetUp(
+            Scenario scenario, Simulation simulation, CheckResult check) {
+        return new VariantResult(
+                scenario.variant(),
+                RunVerdict.FAILED,
+                trace(simulation, 0),
+                VariantResult.Traffic.NONE,
+                new VariantResult.Findings(
+                        List.of(check), List.of(), List.of(), List.of(), List.of()),
+                VariantResult.Course.NONE,
+                Details.NONE);
+    }
+
+    private static VariantResult.Trace trace(Simulation simulation, long endNanos) {
+        return new VariantResult.Trace(
+                endNanos,
+                String.format(Locale.ROOT, "%016x", simulation.trace().digest()),
+                simulation.eventCount());
+    }
+
+    /**
+     * What was seen while the run went on.
+     *
+     * @param world as it is at the end
+     * @param rangeNames what people call a range, by its id
+     * @param explainer says why it went so; empty when single operations are no part of the result
+     */
+    record Seen(
+            World world,
+            UnaryOperator<String> rangeNames,
+            List<Tick> ticks,
+            List<Lane> lanes,
+            MessageLog messages,
+            Optional<Explainer> explainer) {}
+
+    VariantResult result(Seen seen, boolean interrupted) {
+        List<CheckResult> checks = new ArrayList<>();
+        scenario.expectations()
+                .always()
+                .forEach(check -> checks.add(check(seen, check, interrupted)));
+        scenario.expectations()
+                .sometimes()
+                .forEach(coverage -> checks.add(coverage(coverage, interrupted)));
+        scenario.loads()
+                .forEach(load ->
+                        WrongStatements.of(load, loads.history().events()).ifPresent(checks::add));
+        boolean isSafetyOnly = scenario.budget().isSafetyOnly();
+        if (!isSafetyOnly) {
+            checks.addAll(demands);
+            // What fails even when all is healed, such as a node's start, has failed.
+            timeline.checks().stream()
+                    .filter(check -> check.outcome() == Outcome.BROKEN && !demands.contains(check))
+                    .forEach(checks::add);
+        }
+        if (scenario.expectations().isStrict()) {
+            steps.stream()
+                    .filter(StepOutcome::isMistake)
+                    .forEach(step -> checks.add(notAsWritten(step)));
+        }
+        markCalms();
+        List<ThresholdResult> thresholds = thresholds(interrupted);
+        List<String> notes = new ArrayList<>(isSafetyOnly ? List.of() : timeline.neverFired());
+        if (!interrupted) {
+            if (!isSafetyOnly) {
+                checks.addAll(UnansweredLoads.of(
+                        scenario.clusters(), scenario.loads(), loads.samples(), thresholds));
+            }
+            if (UnansweredLoads.nothingWasDue(loads.samples())) {
+                notes.add("no operation of any load was due");
+            }
+            notes.addAll(UnmetOverrides.of(
+                    scenario.environment().overrides(),
+                    seen.world().simulation().decisions()));
+        }
+        return result(
+                seen,
+                verdict(checks, thresholds, notes, interrupted),
+                new VariantResult.Findings(checks, thresholds, measures(), notes, steps));
+    }
+
+    /**
+     * Of a run that has stopped. What its file expects is not judged: that is of a whole run, and
+     * the cluster is left in the middle of an event.
+     */
+    VariantResult stopped(Seen seen, CheckResult cause) {
+        markCalms();
+        List<String> notes = List.of(String.format(
+                Locale.ROOT,
+                "the run has stopped at %.3f s; what it expects is not judged",
+                cause.atNanos().orElseThrow() / 1e9));
+        List<StepOutcome> begun = steps.stream()
+                .filter(step -> step.ending() != StepOutcome.Ending.NEVER_FIRED)
+                .toList();
+        return result(
+                seen,
+                RunVerdict.FAILED,
+                new VariantResult.Findings(List.of(cause), List.of(), measures(), notes, begun));
+    }
+
+    private List<Measure> measures() {
+        return LoadMeasures.ofRun(
+                scenario,
+                loads.samples(),
+                kind -> recorder.countBetween(kind, 0, endNanos),
+                endNanos);
+    }
+
+    private void markCalms() {
+        List<Samples.Window> calms = Phases.caught(faults, endNanos);
+        loads.samples().forEach(samples -> samples.setCalms(calms));
+    }
+
+    private VariantResult result(Seen seen, RunVerdict verdict, VariantResult.Findings findings) {
+        Simulation simulation = seen.world().simulation();
+        long firstNanos = faults.isEmpty() ? endNanos : faults.get(0).fromNanos();
+        List<Phase> phases = Phases.of(
+                faults,
+                loads.samples(),
+                new Samples.Window(warmUps.ofAllNanos(firstNanos), endNanos));
+        return new VariantResult(
+                scenario.variant(),
+                verdict,
+                trace(simulation, endNanos),
+                traffic(seen, phases, endNanos),
+                findings,
+                course(seen, findings),
+                seen.explainer()
+                        .map(explainer -> details(seen.messages(), explainer, phases))
+                        .orElse(Details.NONE));
+    }
+
+    private VariantResult.Course course(Seen seen, VariantResult.Findings findings) {
+        long markNanos = scenario.environment().fork().map(Fork::atNanos).orElse(0L);
+        List<FaultWindow> down =
+                new Disturbances(scenario, faults).whileDown(findings.effective(faults));
+        long pastNanos = Math.min(markNanos, endNanos);
+        VariantResult.Past past = new VariantResult.Past(
+                loads.samples().stream()
+                        .mapToLong(samples -> samples.total("", new Samples.Window(0, markNanos))
+                                .ok())
+                        .sum(),
+                recorder.changesSeen(List.of(), ChangeKinds.OF_FAULTS, 0, pastNanos)
+                        .kinds(),
+                byWord(seen.world().buggifiedBeforeFork()));
+        return new VariantResult.Course(
+                faults,
+                seen.lanes(),
+                recorder.series(),
+                recorder.uses(endNanos),
+                recorder.changesSeen(down, ChangeKinds.OF_FAULTS, markNanos, endNanos),
+                byWord(seen.world().simulation().buggified()),
+                past);
+    }
+
+    private static Map<String, Long> byWord(Map<BuggifyPoint, Long> counts) {
+        TreeMap<String, Long> fired = new TreeMap<>();
+        counts.forEach((point, count) -> fired.put(point.word(), count));
+        return fired;
+    }
+
+    private Details details(MessageLog messages, Explainer explainer, List<Phase> phases) {
+        List<RawSample> samples = rawSamples();
+        return new Details(
+                samples,
+                loads.history().events(),
+                messages,
+                explainer.explain(phases, Phases.caught(faults, endNanos), samples));
+    }
+
+    /** In a strict run a step that did not happen as written is a broken check. */
+    private static CheckResult notAsWritten(StepOutcome step) {
+        String detail = step.ending().words() + ": " + step.detail();
+        return new CheckResult(
+                CheckResult.nameOfStrict(step.step()),
+                CheckResult.Kind.STEP,
+                Outcome.BROKEN,
+                detail,
+                step.atNanos(),
+                Optional.empty(),
+                detail,
+                step.position());
+    }
+
+    private List<RawSample> rawSamples() {
+        List<RawSample> all = new ArrayList<>();
+        for (Samples samples : loads.samples()) {
+            samples.forEach((operation, dueAt, doneAt, outcome) -> all.add(new RawSample(
+                    samples.load(), operation, dueAt, doneAt - dueAt, ending(outcome))));
+        }
+        return all;
+    }
+
+    static RawSample.Ending ending(Samples.Outcome outcome) {
+        return switch (outcome) {
+            case OK -> RawSample.Ending.OK;
+            case FAILED -> RawSample.Ending.FAIL;
+            case UNKNOWN, UNANSWERED -> RawSample.Ending.INFO;
+        };
+    }
+
+    private VariantResult.Traffic traffic(Seen seen, List<Phase> phases, long endNanos) {
+        return new VariantResult.Traffic(
+                seen.ticks(),
+                operations(),
+                virtualClusters(),
+                phases,
+                outages(endNanos),
+                afterFaults(endNanos),
+                loads.errors());
+    }
+
+    private List<AfterFaults> afterFaults(long endNanos) {
+        long healed = new Disturbances(scenario, faults).overAtNanos(endNanos);
+        List<ErrorTotal> latest = loads.latestErrors();
+        return loads.samples().stream()
+                .map(samples -> AfterFaults.of(
+                        scenario, samples, latest, new Samples.Window(healed, endNanos)))
+                .toList();
+    }
+
+    private List<Silences.Silence> outages(long endNanos) {
+        return loads.samples().stream()
+                .flatMap(samples -> samples.silences("", new Samples.Window(0, endNanos)).stream())
+                .filter(Silences.Silence::isOutage)
+                .toList();
+    }
+
+    private List<OperationTotal> operations() {
+        List<OperationTotal> totals = new ArrayList<>();
+        for (Samples samples : loads.samples()) {
+            for (String operation : samples.operations()) {
+                totals.add(samples.total(operation, new Samples.Window(0, Long.MAX_VALUE)));
+            }
+        }
+        return totals;
+    }
+
+    private List<OperationTotal> virtualClusters() {
+        return loads.samples().stream()
+                .map(Samples::virtualCluster)
+                .distinct()
+                .map(name ->
+                        Samples.total(name, loads.samples(), new Samples.Window(0, Long.MAX_VALUE)))
+                .toList();
+    }
+
+    private RunVerdict verdict(
+            List<CheckResult> checks,
+            List<ThresholdResult> thresholds,
+            List<String> notes,
+            boolean interrupted) {
+        if (interrupted) {
+            return RunVerdict.INTERRUPTED;
+        }
+        boolean broken = checks.stream().anyMatch(check -> check.outcome() == Outcome.BROKEN)
+                || thresholds.stream().anyMatch(threshold -> threshold.outcome() == Outcome.BROKEN);
+        boolean unknown = checks.stream().anyMatch(check -> check.outcome() == Outcome.UNKNOWN)
+                || thresholds.stream().anyMatch(threshold -> threshold.outcome() == Outcome.UNKNOWN)
+                || !notes.isEmpty();
+        return broken ? RunVerdict.FAILED : unknown ? RunVerdict.INCONCLUSIVE : RunVerdict.PASSED;
+    }
+
+    private CheckResult coverage(Coverage coverage, boolean interrupted) {
+        long count = recorder.countBetween(coverage.stateChange(), 0, endNanos);
+        return new CheckResult(
+                "sometimes " + coverage.label(),
+                CheckResult.Kind.SOMETIMES,
+                count > 0 ? Outcome.HELD : interrupted ? Outcome.UNKNOWN : Outcome.BROKEN,
+                count > 0
+                        ? count + (count == 1 ? " time" : " times")
+                        : "never happened: the run did not exercise it",
+                OptionalLong.empty(),
+                Optional.empty(),
+                "",
+                coverage.position());
+    }
+
+    private CheckResult check(Seen seen, Check check, boolean interrupted) {
+        Finding finding = interrupted && check.kind().needsLoad()
+                ? LoadChecks.INTERRUPTED
+                : LoadChecks.demanded(check, find(seen, check));
+        return new CheckResult(
+                check.label(),
+                CheckResult.Kind.ALWAYS,
+                finding.outcome(),
+                finding.detail(),
+                finding.atNanos(),
+                pointer(finding),
+                finding.signature(),
+                check.position());
+    }
+
+    private Optional<String> pointer(Finding finding) {
+        return finding.witnesses().stream()
+                .map(loads.history().events()::indexOf)
+                .filter(index -> index >= 0)
+                .max(Comparator.naturalOrder())
+                .map(index -> "history.jsonl:" + (index + 1));
+    }
+
+    /**
+     * Invariants stop the run when they break, so a run that came to its end has kept them; what
+     * they saw is counted.
+     */
+    private Finding find(Seen seen, Check check) {
+        World world = seen.world();
+        List<SimCluster> clusters = world.clusters().all();
+        WatchedChecks watches = new WatchedChecks(scenario, this::sinceZero);
+        return switch (check.kind()) {
+            case RAFT_SAFETY ->
+                WatchedChecks.ofEach(
+                        clusters,
+                        cluster -> watches.safety(cluster.invariants(), world.lagging(cluster)));
+            case SINGLE_LEASEHOLDER ->
+                WatchedChecks.ofEach(
+                        clusters, cluster -> watches.leaseholders(cluster, seen.rangeNames()));
+            case TENANT_ISOLATION ->
+                WatchedChecks.ofEach(
+                        clusters,
+                        cluster ->
+                                WatchedChecks.watched(world.isolation(cluster).checkCount()));
+            case CLUSTER_ISOLATION ->
+                WatchedChecks.watched(world.clusters().isolation().checkCount());
+            case EFFECTIVE_SETTINGS -> effectiveSettings(world);
+            case VERSION_ORDER -> versionOrder(world);
+            case NO_LOST_WRITES,
+                    LINEARIZABLE,
+                    SERIALIZABLE,
+                    SPAN_COUNTS,
+                    BANK_TOTAL,
+                    ROWS_CONSISTENT,
+                    OWN -> history(check);
+        };
+    }
+
+    private static Finding effectiveSettings(World world) {
+        Finding found = WatchedChecks.watched(world.settingsChecked());
+        List<String> silent = world.clustersWithoutSettings();
+        return silent.isEmpty()
+                ? found
+                : Finding.unknown(
+                        found.detail() + "; whether every change has arrived is not known: "
+                                + String.join(", ", silent) + " did not answer at the end");
+    }
+
+    private Finding versionOrder(World world) {
+        return world.clusters().all().stream()
+                .map(SimCluster::versionOrder)
+                .filter(order -> order.broken().isPresent())
+                .findFirst()
+                .map(order -> new Finding(
+                        Outcome.BROKEN,
+                        order.broken().orElseThrow(),
+                        sinceZero(order.brokenAtNanos().orElseThrow())))
+                .orElseGet(() -> new Finding(
+                        Outcome.HELD,
+                        recorder.finalizations() + " finalizations",
+                        OptionalLong.empty()));
+    }
+
+    /** Empty of what happened in the set-up. */
+    private OptionalLong sinceZero(long simulationNanos) {
+        long nanos = recorder.sinceZero(simulationNanos);
+        return nanos < 0 ? OptionalLong.empty() : OptionalLong.of(nanos);
+    }
+
+    private Finding history(Check check) {
+        LoadSpec load = scenario.load(check.load().orElseThrow()).orElseThrow();
+        return LoadChecks.ofServed(check, load, loads.history().events());
+    }
+
+    /**
+     * Who leads a run may go on behind its horizon, where clients have stopped: no bound means
+     * that.
+     */
+    private List<ThresholdResult> thresholds(boolean interrupted) {
+        long untilNanos = Math.min(endNanos, scenario.horizonNanos());
+        List<FaultWindow> fired =
+                faults.stream().filter(fault -> fault.fromNanos() <= untilNanos).toList();
+        return new ThresholdEvaluator(
+                        scenario,
+                        steps,
+                        loads.samples(),
+                        recorder::countBetween,
+                        new Windows(scenario, fired, warmUps, untilNanos))
+                .evaluate(scenario.thresholds()).stream()
+                        .map(bound -> interrupted && bound.untilNanos() >= untilNanos
+                                ? bound.cutOff()
+                                : bound)
+                        .toList();
+    }
+}

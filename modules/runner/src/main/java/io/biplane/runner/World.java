@@ -1,0 +1,432 @@
+package io.biplane.runner;
+
+import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Span;
+import io.biplane.base.random.Decisions;
+import io.biplane.base.random.SimRandom;
+import io.biplane.kernel.disk.DeviceSpec;
+import io.biplane.kernel.network.LinkSpec;
+import io.biplane.kernel.sim.Host;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.expect.Check;
+import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.DiskSpec;
+import io.biplane.scenario.model.Fork;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.NetworkSpec;
+import io.biplane.scenario.model.NodeSpec;
+import io.biplane.scenario.model.ProcessSpec;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.sqlserver.record.RowCodec;
+import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.testbed.client.LoadBalancer;
+import io.biplane.testbed.client.Loads;
+import io.biplane.testbed.client.OperationListener;
+import io.biplane.testbed.client.SetUpFailed;
+import io.biplane.testbed.client.Statements;
+import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.invariant.EffectiveSettings;
+import io.biplane.testbed.invariant.TenantIsolation;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.budget.Convergence;
+import io.biplane.testbed.wire.ClusterWire;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The simulated world of a scenario: the clusters' machines, their clocks, disks and links, and the
+ * machines of loads.
+ */
+final class World {
+    /** The cluster must be up within this. Our choice: boot takes a few virtual seconds. */
+    private static final long BOOT_PATIENCE_NANOS = 120_000_000_000L;
+    /** Quiet time between set-up and zero, so that the load begins on a settled cluster. */
+    private static final long SETTLE_NANOS = 2_000_000_000L;
+
+    /** For a setting to reach every server. Our choice: servers look each second. */
+    private static final int SETTINGS_PATIENCE_SECONDS = 30;
+
+    private final Scenario scenario;
+    private final Simulation simulation;
+    private final Map<BuggifyPoint, Long> buggifiedBeforeFork = new EnumMap<>(BuggifyPoint.class);
+    private final SimClusters clusters;
+    /** By cluster. */
+    private final Map<String, TenantIsolation> isolations = new TreeMap<>();
+
+    private final EffectiveSettings settings = new EffectiveSettings();
+
+    /** Clusters whose stored settings could not be read at the end. */
+    private final TreeSet<String> withoutSettings = new TreeSet<>();
+
+    /** By cluster. */
+    private final Map<String, Convergence.Lag> lagging = new TreeMap<>();
+
+    private final Loads loads;
+
+    /**
+     * What a world is made of.
+     *
+     * @param isWireChecked whether hosts get what is read from messages' bytes
+     */
+    record Plan(Scenario scenario, boolean isWireChecked) {}
+
+    /** @param made told of the simulation before anything is drawn */
+    World(Plan plan, OperationListener listener, Consumer<Simulation> made) {
+        this.scenario = plan.scenario();
+        this.simulation = Simulation.builder()
+                .seed(seedOfPast(0))
+                .exploreInterleavings(scenario.environment().exploresInterleavings())
+                .stopOnBugs(true)
+                .drawnPhases(!scenario.environment().lockstep())
+                .codecs(ClusterWire.CODECS)
+                .wireCheck(plan.isWireChecked())
+                .buggify(scenario.environment().processes().buggify())
+                .decisions(Decisions.overriding(scenario.environment().overrides()))
+                .build();
+        made.accept(simulation);
+        NetworkSpec links = scenario.environment().network();
+        simulation.network().withinZone(links.withinZone());
+        simulation.network().betweenZones(links.betweenZones());
+        simulation.network().betweenRegions(links.betweenRegions());
+        simulation.network().retransmitAfter(links.rtoMinNanos());
+        this.clusters = SimClusters.create(simulation, Translation.clusters(scenario));
+        for (int i = 0; i < scenario.clusters().size(); i++) {
+            addSpare(scenario.clusters().get(i), clusters.all().get(i));
+        }
+        links.betweenClusters()
+                .ifPresent(latency ->
+                        simulation.network().betweenSites(clusters::areOfDifferentOnes, latency));
+        clusters.all()
+                .forEach(cluster -> isolations.put(cluster.name(), cluster.watchTenantIsolation()));
+        clusters.all()
+                .forEach(cluster -> cluster.versionOrder()
+                        .watchBinaries(simulation.trace(), cluster::has, () -> binaries(cluster)));
+        if (scenario.expectations().always().stream()
+                .anyMatch(check -> check.kind() == Check.Kind.EFFECTIVE_SETTINGS)) {
+            simulation.trace().onMeasurement(settings);
+        }
+        setClocksAndDisks();
+        this.loads = new Loads(
+                clusters,
+                LinkSpec.of(links.clients()).withLoss(0),
+                balancing(scenario.environment().processes().balancer()),
+                this::isSecure,
+                listener);
+        scenario.loads().forEach(load -> loads.add(Translation.load(load)));
+    }
+
+    /**
+     * Boots the clusters and makes the loads' tables; drives the simulation.
+     *
+     * @param booted called when the actor systems have started
+     * @throws SetUpFailed when the clusters do not get ready, or nobody answers
+     */
+    void setUp(Runnable booted) {
+        clusters.boot();
+        booted.run();
+        if (!clusters.runUntilReady(BOOT_PATIENCE_NANOS)) {
+            throw new SetUpFailed(
+                    "the cluster was not ready after 120 virtual seconds" + selfEnded());
+        }
+        if (!clusters.runUntilLeasesArePlaced(BOOT_PATIENCE_NANOS)) {
+            throw new SetUpFailed("a lease was not on the node that 'replicas' names for it"
+                    + " after 120 virtual seconds");
+        }
+        Translation.inOrderOfTables(scenario).forEach(load -> loads.setUp(load.name()));
+    }
+
+    /**
+     * Lets the clusters settle after their set-up, so that a load does not begin within it. Zero
+     * comes at a drawn instant: the set-up takes about the same time with every seed, and what
+     * nodes do regularly would be as far as ever. The network loses packets from now on: what it
+     * does to a set-up is no part of the scenario.
+     */
+    void settle() {
+        simulation.network().loss(scenario.environment().network().lossFraction());
+        long periodNanos = scenario.environment().timings().liveness().heartbeatNanos();
+        long phaseNanos = scenario.environment().lockstep()
+                ? 0
+                : simulation.random("scenario.zero").nextLong(periodNanos);
+        simulation.runFor(SETTLE_NANOS + phaseNanos);
+        long zeroNanos = simulation.nowNanos();
+        simulation.decisions().start(() -> simulation.taskNowNanos() - zeroNanos);
+    }
+
+    /**
+     * Has the next seed draw from each fork on, and the run's own from the last.
+     *
+     * @param zeroNanos the run's zero
+     * @param reseeding if that comes no later than a fork, its seed draws from there on too
+     */
+    void forkAfter(long zeroNanos, Optional<RunRequest.Reseeding> reseeding) {
+        buggifiedBeforeFork.putAll(simulation.buggified());
+        scenario.environment().fork().ifPresent(fork -> countUntil(zeroNanos + fork.atNanos()));
+        List<Fork> pasts = scenario.environment().pasts();
+        for (int i = 0; i < pasts.size(); i++) {
+            Fork past = pasts.get(i);
+            long next = seedOfPast(i + 1);
+            boolean isReseeded = reseeding
+                    .filter(earlier -> earlier.atNanos() <= past.atNanos())
+                    .isPresent();
+            if (next != past.seed()) {
+                long seed = isReseeded ? reseeding.get().seed() : next;
+                simulation.at(zeroNanos + past.atNanos(), () -> simulation.reseed(seed));
+            }
+        }
+    }
+
+    /** Behind the last it is the run's own. */
+    private long seedOfPast(int index) {
+        List<Fork> pasts = scenario.environment().pasts();
+        return index < pasts.size() ? pasts.get(index).seed() : scenario.seed();
+    }
+
+    /** By no event of its own, which would change the trace. */
+    private void countUntil(long forkNanos) {
+        simulation.onAfterEvent(() -> {
+            if (simulation.nowNanos() < forkNanos) {
+                buggifiedBeforeFork.putAll(simulation.buggified());
+            }
+        });
+    }
+
+    /**
+     * How often each active point has fired before the fork; without one, before the zero. Not
+     * those that last beyond it.
+     */
+    Map<BuggifyPoint, Long> buggifiedBeforeFork() {
+        Map<BuggifyPoint, Long> over = new TreeMap<>(buggifiedBeforeFork);
+        over.keySet().removeIf(BuggifyPoint::isLasting);
+        return over;
+    }
+
+    /** Holds what no single event shows: that of each range at most one replica would serve. */
+    void sweep() {
+        simulation.check(
+                () -> clusters.all().forEach(cluster -> cluster.invariants().sweep()));
+    }
+
+    /**
+     * Compares the rows of all replicas now, before later writes and snapshots cover a difference.
+     */
+    void compareRows() {
+        clusters.all().forEach(cluster -> cluster.invariants().differentRows());
+    }
+
+    /** Lets every replica catch up; drives the simulation. For when all is healed. */
+    void await(Convergence convergence, long patienceNanos) {
+        lagging.putAll(convergence.await(simulation, patienceNanos));
+    }
+
+    /** A replica of a cluster that has not caught up then. */
+    Optional<Convergence.Lag> lagging(SimCluster cluster) {
+        return Optional.ofNullable(lagging.get(cluster.name()));
+    }
+
+    /**
+     * Holds that every server comes to work by the settings that are stored, if the scenario asks
+     * for {@code effective_settings}; drives the simulation. For when all is healed.
+     */
+    void awaitSettings() {
+        for (SimCluster cluster : clusters.all()) {
+            for (String name : settings.virtualClusters()) {
+                for (int i = 0;
+                        !agreesOnService(cluster, name) && i < SETTINGS_PATIENCE_SECONDS;
+                        i++) {
+                    simulation.runFor(1_000_000_000L);
+                }
+                Optional<String> behind = behindInSettings(cluster, name);
+                for (int i = 0; behind.isPresent() && i < SETTINGS_PATIENCE_SECONDS; i++) {
+                    simulation.runFor(1_000_000_000L);
+                    behind = behindInSettings(cluster, name);
+                }
+                behind.ifPresent(words -> simulation.check(() -> {
+                    throw new InvariantViolation("with all healed " + words);
+                }));
+            }
+        }
+    }
+
+    /** A node that was cut off may still serve what has been dropped. */
+    private static boolean agreesOnService(SimCluster cluster, String virtualCluster) {
+        return members(cluster)
+                        .map(node -> cluster.versionOrder().hasService(node.name(), virtualCluster))
+                        .distinct()
+                        .count()
+                < 2;
+    }
+
+    private static Stream<SimNode> members(SimCluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.isReady() && node.location().isMember());
+    }
+
+    /**
+     * Nothing can be said of a cluster that does not answer; that is kept in mind. A server whose
+     * service is stopped may read no more rows.
+     */
+    private Optional<String> behindInSettings(SimCluster cluster, String virtualCluster) {
+        List<String> hosts = members(cluster)
+                .filter(node -> node.hasSqlServer(virtualCluster)
+                        && cluster.versionOrder().hasService(node.name(), virtualCluster))
+                .map(SimNode::name)
+                .toList();
+        if (hosts.isEmpty() && cluster.nodes().stream().anyMatch(SimNode::isReady)) {
+            return Optional.empty();
+        }
+        Optional<EffectiveSettings.Stored> stored = hosts.stream()
+                .findFirst()
+                .flatMap(host -> settings.tenantOf(virtualCluster, host))
+                .flatMap(tenant -> stored(cluster, virtualCluster, tenant));
+        if (stored.isEmpty()) {
+            withoutSettings.add(clusters.all().size() == 1 ? "the cluster" : cluster.name());
+        }
+        return stored.flatMap(rows -> settings.behind(virtualCluster, hosts, rows));
+    }
+
+    private static Optional<EffectiveSettings.Stored> stored(
+            SimCluster cluster, String name, TenantId tenant) {
+        return new Statements(cluster)
+                .overrides(name)
+                .flatMap(imposed -> storedBy(TenantId.SYSTEM, cluster)
+                        .flatMap(ofSystem -> storedBy(tenant, cluster)
+                                .map(own -> new EffectiveSettings.Stored(imposed, ofSystem, own))));
+    }
+
+    /** From a store, so that no mistake of a server in reading them is made again. */
+    private static Optional<SortedMap<String, String>> storedBy(
+            TenantId owner, SimCluster cluster) {
+        Span span = SystemTables.settings(owner);
+        return cluster.ranges().stream()
+                .filter(range -> range.span().contains(span))
+                .findFirst()
+                .flatMap(range -> cluster.invariants().contents().values(range, span))
+                .map(rows -> {
+                    SortedMap<String, String> values = new TreeMap<>();
+                    rows.forEach((key, row) -> values.put(
+                            SystemTables.settingOf(owner, key), RowCodec.decodeOne(row)));
+                    return values;
+                });
+    }
+
+    /** Which nodes ended themselves while the cluster was set up, and why. */
+    private String selfEnded() {
+        StringBuilder text = new StringBuilder();
+        clusters.nodes()
+                .forEach(node -> node.endedItself()
+                        .ifPresent(reason -> text.append("; ")
+                                .append(node.name())
+                                .append(" ended itself: ")
+                                .append(reason)));
+        return text.toString();
+    }
+
+    private static Map<String, ClusterVersion> binaries(SimCluster cluster) {
+        Map<String, ClusterVersion> binaries = new TreeMap<>();
+        members(cluster).forEach(node -> binaries.put(node.name(), node.binary()));
+        return binaries;
+    }
+
+    private static LoadBalancer.Rules balancing(ProcessSpec.Balancer balancer) {
+        return new LoadBalancer.Rules(
+                Duration.ofNanos(balancer.checkNanos()), balancer.redispatches());
+    }
+
+    private static void addSpare(ClusterSpec spec, SimCluster cluster) {
+        spec.nodes().stream()
+                .filter(NodeSpec::isSpare)
+                .forEach(node -> cluster.addNode(Translation.node(spec, node)));
+    }
+
+    /** Tells the trace of a fault that no part of a machine has. */
+    void traceFault(String host, String kind) {
+        simulation.trace().fault(simulation.nowNanos(), host, kind, "");
+    }
+
+    Scenario scenario() {
+        return scenario;
+    }
+
+    Simulation simulation() {
+        return simulation;
+    }
+
+    /** Its clusters, and what names mean in them. */
+    SimClusters clusters() {
+        return clusters;
+    }
+
+    private boolean isSecure(SimCluster cluster) {
+        return scenario.clusters().get(clusters.all().indexOf(cluster)).secure();
+    }
+
+    /** What the clients do. */
+    Loads loads() {
+        return loads;
+    }
+
+    /** The watch over the wall between the virtual clusters of a cluster, on in every run. */
+    TenantIsolation isolation(SimCluster cluster) {
+        return isolations.get(cluster.name());
+    }
+
+    /** The clusters of which {@link #awaitSettings} could not tell, as a sentence names them. */
+    List<String> clustersWithoutSettings() {
+        return List.copyOf(withoutSettings);
+    }
+
+    /** How many values of settings were held against the rows; none unless the scenario asks. */
+    long settingsChecked() {
+        return settings.checkCount();
+    }
+
+    /** What the clients of each load ask the load balancer for, by load. */
+    TreeMap<String, String> addresses() {
+        TreeMap<String, String> addresses = new TreeMap<>();
+        for (LoadSpec load : scenario.loads()) {
+            SimCluster cluster = clusters.of(load.virtualCluster());
+            addresses.put(load.name(), cluster.fullName(clusters.addressOf(load.virtualCluster())));
+        }
+        return addresses;
+    }
+
+    private void setClocksAndDisks() {
+        DiskSpec disk = scenario.environment().disk();
+        DeviceSpec device = new DeviceSpec(
+                disk.sync(), disk.read(), disk.bytesPerSecond(), disk.operationsPerSecond());
+        clusters.machines().forEach(node -> {
+            Host host = node.host();
+            host.disk().device(device);
+            long offsetMax = scenario.environment().clocks().offsetNanosMax();
+            if (offsetMax > 0) {
+                host.clock().offset(clocks("offset", host).between(-offsetMax, offsetMax));
+            }
+            double driftMax = scenario.environment().clocks().driftPpmMax();
+            if (driftMax > 0) {
+                // Whole ppm within a whole bound, as a range of the language is drawn.
+                double steps = driftMax == Math.rint(driftMax) ? 1 : 1_000;
+                long most = Math.round(driftMax * steps);
+                host.clock().drift(clocks("drift", host).between(-most, most) / steps);
+            }
+        });
+    }
+
+    /** A stream for each machine and kind, so that fewer of either leave the others as they are. */
+    private SimRandom clocks(String kind, Host host) {
+        return simulation.random("scenario.clocks." + kind + "." + host.name());
+    }
+}

@@ -1,0 +1,14 @@
+package io.biplane.runner.driven;
+
+/** Leads a run from its zero to its end. */
+@FunctionalInterface
+public interface Driver {
+    /** Lets the run go on to the scenario's horizon. */
+    Driver TO_HORIZON = run -> run.runUntil(run.scenario().horizonNanos());
+
+    /**
+     * Lets time pass, and does to the clusters what it likes between. When it returns, the loads
+     * end and the run is judged; what it throws ends the run as a crash.
+     */
+    void drive(DrivenRun run);
+}

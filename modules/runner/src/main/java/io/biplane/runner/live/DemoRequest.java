@@ -1,0 +1,81 @@
+package io.biplane.runner.live;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cluster to serve.
+ *
+ * @param build of this process, for the recording
+ * @param flags as typed, for the recording
+ * @param statements carried out at the console before anybody is asked for one; then the session
+ *     ends, if there are any
+ * @param recording where the session is kept; empty for a file that goes with it
+ */
+public record DemoRequest(
+        String build,
+        String flags,
+        Cluster cluster,
+        Access access,
+        List<String> statements,
+        Optional<Path> recording) {
+    public DemoRequest {
+        statements = List.copyOf(statements);
+    }
+
+    /** Which virtual clusters there are. */
+    public enum Layout {
+        /** {@code demoapp} beside the system virtual cluster. */
+        DEMOAPP,
+        /** {@code main} beside it. */
+        MAIN,
+        /** None beside it yet. */
+        EMPTY,
+        /** All in one: no virtualization. */
+        NONE
+    }
+
+    /**
+     * What is simulated.
+     *
+     * @param scenario a file whose world and timeline it is; the other values but the seed do not
+     *     count then
+     * @param localities of the nodes, as {@code region=us-east1,az=b}, in order; may be fewer
+     * @param isGlobal whether nodes are dealt to three regions, far apart
+     * @param hasLoad whether simulated clients are busy beside the real ones
+     */
+    public record Cluster(
+            Optional<Path> scenario,
+            int nodes,
+            Layout layout,
+            List<String> localities,
+            boolean isGlobal,
+            boolean hasLoad,
+            long seed) {
+        public Cluster {
+            localities = List.copyOf(localities);
+        }
+    }
+
+    /**
+     * Who gets in, and where.
+     *
+     * @param host name or address of this machine to listen on
+     * @param sqlPort of the first node; the next free block is taken when it is not free
+     * @param httpPort of the first node, as with {@code sqlPort}
+     * @param password of user {@code demo}; empty for an insecure cluster
+     */
+    public record Access(
+            String host, int sqlPort, int httpPort, Optional<String> password, Files files) {}
+
+    /**
+     * What clients need of this machine's files.
+     *
+     * @param url is given the URL of the load balancer once clients may connect
+     * @param certificates folder of the server's certificate, which is made if there is none; empty
+     *     for one that goes with the session
+     * @param sockets folder of unix sockets; empty for none
+     */
+    public record Files(Optional<Path> url, Optional<Path> certificates, Optional<Path> sockets) {}
+}

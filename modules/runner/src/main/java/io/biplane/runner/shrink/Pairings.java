@@ -1,0 +1,187 @@
+package io.biplane.runner.shrink;
+
+import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.testbed.result.FaultWindow;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Which steps of a run have ended which faults, or have prepared which steps. A short pause without
+ * its {@code resume} is an outage that never was, and breaks any bound (docs/decisions/0396).
+ */
+public record Pairings(List<Pair> pairs) {
+    /** Of a failure that no length of a fault excuses. */
+    public static final Pairings NONE = new Pairings(List.of());
+
+    private static final Set<Effect> ENDED_BY_A_START =
+            EnumSet.of(Effect.ENDS, Effect.DRAINS, Effect.DRAINS_AND_ENDS);
+
+    /** The name of a setting that is set or reset, or of a service that is stopped or started. */
+    private static final Pattern CHANGED = Pattern.compile(
+            "(?:set\\s+cluster\\s+setting\\s+|(?=[\\w-]+\\W+(?:stop|start)\\s+service))([\\w.-]+)");
+
+    /** Ids of a step and of one that it needs, and when that has fired. */
+    public record Pair(String step, String needed, long atNanos) {}
+
+    public Pairings {
+        pairs = List.copyOf(pairs);
+    }
+
+    /**
+     * Of one run.
+     *
+     * @param fired in the order in which they have begun
+     * @param steps by id
+     */
+    public static Pairings of(List<FaultWindow> fired, Function<String, TimelineStep> steps) {
+        List<Pair> pairs = new ArrayList<>();
+        for (int i = 0; i < fired.size(); i++) {
+            FaultWindow fault = fired.get(i);
+            TimelineStep step = steps.apply(fault.step());
+            List<String> left = new ArrayList<>(fault.machines());
+            Optional<String> changed = step.disturbs() ? Optional.empty() : changedBy(step.verb());
+            for (FaultWindow later : fired.subList(i + 1, fired.size())) {
+                Verb verb = steps.apply(later.step()).verb();
+                boolean isInForce = step.verb().facts().fault()
+                        && later.fromNanos() - fault.fromNanos()
+                                < step.forNanos().orElse(Long.MAX_VALUE);
+                boolean isHealed = verb instanceof Remedy.Heal heal && heals(heal, step);
+                boolean isUndone = changed.isPresent() && changed.equals(changedBy(verb));
+                if (isUndone
+                        || isInForce
+                                && (isHealed
+                                        || brings(verb, step)
+                                                && left.removeAll(later.machines()))) {
+                    pairs.add(new Pair(fault.step(), later.step(), later.fromNanos()));
+                }
+                if (isHealed || isUndone) {
+                    break;
+                }
+            }
+        }
+        List<Pair> remedies = List.copyOf(pairs);
+        for (int i = 0; i < fired.size(); i++) {
+            FaultWindow later = fired.get(i);
+            fired.subList(0, i).stream()
+                    .filter(earlier -> prepares(earlier, later, steps)
+                            || hasCleared(earlier, later, steps, remedies))
+                    .forEach(earlier ->
+                            pairs.add(new Pair(later.step(), earlier.step(), earlier.fromNanos())));
+        }
+        return new Pairings(pairs);
+    }
+
+    /**
+     * A drain prepares the end of its node's process, a join prepares a decommission. A setting may
+     * prepare whatever disturbs, and so may a hand-over to a node that this spares, unless they are
+     * themselves a storm.
+     */
+    private static boolean prepares(
+            FaultWindow earlier, FaultWindow later, Function<String, TimelineStep> steps) {
+        TimelineStep before = steps.apply(earlier.step());
+        TimelineStep step = steps.apply(later.step());
+        Verb first = before.verb();
+        Verb second = step.verb();
+        boolean isApart = Collections.disjoint(earlier.machines(), later.machines());
+        boolean isHandOver = first instanceof AdminVerb.TransferLease
+                || first instanceof AdminVerb.TransferLeadership;
+        if (first instanceof AdminVerb.SetSetting || isHandOver && isApart) {
+            return !before.disturbs() && (step.disturbs() || second.effect() != Effect.NONE);
+        }
+        boolean endsProcess =
+                second.effect() == Effect.ENDS || second instanceof ProcessVerb.Restart;
+        return first instanceof ProcessVerb.AddNode && second instanceof AdminVerb.Decommission
+                || first instanceof ProcessVerb.Drain && endsProcess && !isApart;
+    }
+
+    /**
+     * Whether a fault meets a node that a drain or a decommission has cleared.
+     *
+     * @param remedies of the run's faults
+     */
+    private static boolean hasCleared(
+            FaultWindow earlier,
+            FaultWindow later,
+            Function<String, TimelineStep> steps,
+            List<Pair> remedies) {
+        TimelineStep before = steps.apply(earlier.step());
+        boolean isClear = before.verb() instanceof AdminVerb.Decommission
+                || before.verb() instanceof ProcessVerb.Drain
+                        && later.fromNanos() - earlier.fromNanos()
+                                < before.forNanos().orElse(Long.MAX_VALUE)
+                        && remedies.stream()
+                                .noneMatch(remedy -> remedy.step().equals(earlier.step())
+                                        && remedy.atNanos() < later.fromNanos());
+        return isClear
+                && steps.apply(later.step()).verb().facts().fault()
+                && !Collections.disjoint(earlier.machines(), later.machines());
+    }
+
+    /** The setting or the service that a statement changes; the next to change it undoes that. */
+    private static Optional<String> changedBy(Verb verb) {
+        if (verb instanceof AdminVerb.SetSetting set) {
+            return Optional.of(set.virtualCluster() + " " + set.setting());
+        }
+        if (verb instanceof AdminVerb.Sql sql) {
+            Matcher changed = CHANGED.matcher(sql.statement().toLowerCase(Locale.ROOT));
+            return changed.find()
+                    ? Optional.of(sql.virtualCluster() + " " + changed.group(1))
+                    : Optional.empty();
+        }
+        return Optional.empty();
+    }
+
+    private static boolean heals(Remedy.Heal heal, TimelineStep fault) {
+        return heal.stepId()
+                .map(fault::isCalled)
+                .orElse(fault.verb().facts().heals() && fault.verb().effect() != Effect.ENDS);
+    }
+
+    /** Whether a verb brings back the nodes that a fault has taken. */
+    private static boolean brings(Verb verb, TimelineStep fault) {
+        Effect effect = fault.verb().effect();
+        boolean starts = verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES;
+        return verb instanceof Remedy.Resume && effect == Effect.PAUSES
+                || starts && ENDED_BY_A_START.contains(effect);
+    }
+
+    /** Those of which a file has both steps. */
+    public Pairings among(List<String> ids) {
+        return new Pairings(pairs.stream()
+                .filter(pair -> ids.contains(pair.step()) && ids.contains(pair.needed()))
+                .toList());
+    }
+
+    /** Of some steps, by their ids, those that no other of them needs. */
+    public List<String> withoutNeeded(List<String> ids) {
+        List<String> needed = among(ids).pairs.stream().map(Pair::needed).toList();
+        return ids.stream().filter(id -> !needed.contains(id)).toList();
+    }
+
+    /** Those of a run that ends then. */
+    public Pairings before(long endNanos) {
+        return new Pairings(
+                pairs.stream().filter(pair -> pair.atNanos() < endNanos).toList());
+    }
+
+    /** Whether each step that stays has what it needs; {@code stays} is asked about ids. */
+    public boolean areKept(Predicate<String> stays) {
+        return pairs.stream()
+                .allMatch(pair -> !stays.test(pair.step()) || stays.test(pair.needed()));
+    }
+}

@@ -1,0 +1,40 @@
+package io.biplane.runner.step;
+
+import io.biplane.testbed.observe.MessageRecorder;
+import io.biplane.testbed.result.FaultWindow;
+import io.biplane.runner.api.RunObserver;
+
+/**
+ * Tells of the timeline's steps: first the recorder of messages, which may begin with one, then the
+ * run's observer.
+ */
+public final class StepWatch implements RunObserver {
+    private final RunObserver observer;
+    private final MessageRecorder messages;
+
+    public StepWatch(RunObserver observer, MessageRecorder messages) {
+        this.observer = observer;
+        this.messages = messages;
+    }
+
+    @Override
+    public void stepFired(FaultWindow window) {
+        messages.stepFired(window);
+        observer.stepFired(window);
+    }
+
+    @Override
+    public void stepHealed(long atNanos, FaultWindow window) {
+        observer.stepHealed(atNanos, window);
+    }
+
+    @Override
+    public void stepCompleted(FaultWindow window) {
+        observer.stepCompleted(window);
+    }
+
+    @Override
+    public void note(long atNanos, String text) {
+        observer.note(atNanos, text);
+    }
+}
