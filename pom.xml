@@ -30,6 +30,7 @@
     <module>modules/node</module>
     <module>modules/scenario</module>
     <module>modules/testbed</module>
+    <module>modules/explain</module>
     <module>modules/runner</module>
     <module>modules/report</module>
     <module>modules/junit</module>

@@ -12,7 +12,7 @@
   <description>Runs a scenario on the testbed: steps, expectations, swarms and results</description>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-testbed</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-explain</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-scenario</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

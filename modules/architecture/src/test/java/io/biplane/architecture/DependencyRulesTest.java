@@ -27,6 +27,7 @@ class DependencyRulesTest {
             "sqlserver",
             "node",
             "testbed",
+            "explain",
             "runner",
             "report",
             "junit",

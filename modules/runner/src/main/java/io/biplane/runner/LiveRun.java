@@ -5,7 +5,7 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.cause.Voters;
+import io.biplane.explain.cause.Voters;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.observe.RunRecorder;

@@ -8,7 +8,7 @@ import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.cause.Explainer;
+import io.biplane.explain.cause.Explainer;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.detail.Details;

@@ -1,4 +1,0 @@
-package io.biplane.testbed.path;
-
-/** A mark of an operation that another one waited for. */
-record Holding(String client, StageReached mark) {}

@@ -1,4 +1,0 @@
-package io.biplane.testbed.path;
-
-/** A step of a way, or a way that branches off there. */
-sealed interface Item permits StageReached, Way {}
