@@ -36,6 +36,7 @@
     <module>modules/junit</module>
     <module>modules/gateway</module>
     <module>modules/clustered</module>
+    <module>modules/search</module>
     <module>modules/cli</module>
     <module>modules/acceptance</module>
     <module>modules/dist</module>

@@ -17,10 +17,9 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-report</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-search</artifactId></dependency>
     <!-- Found as a service, so that commands without sockets load nothing of it. -->
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-gateway</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-clustered</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>
@@ -31,12 +30,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -33,6 +33,7 @@ class DependencyRulesTest {
             "junit",
             "gateway",
             "clustered",
+            "search",
             "cli",
             "bench");
 
@@ -132,7 +133,8 @@ class DependencyRulesTest {
     void only_commands_end_the_process() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.biplane.cli..", "io.biplane.bench..")
+                .resideOutsideOfPackages(
+                        "io.biplane.search..", "io.biplane.cli..", "io.biplane.bench..")
                 .should()
                 .callMethod(System.class, "exit", int.class)
                 .orShould()

@@ -24,6 +24,7 @@ class DeterminismRulesTest {
      */
     private static final List<String> OUTSIDE_THE_SIMULATION = List.of(
             "io.biplane.kernel",
+            "io.biplane.search",
             "io.biplane.cli",
             "io.biplane.junit",
             "io.biplane.bench",

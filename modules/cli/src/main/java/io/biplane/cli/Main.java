@@ -1,12 +1,12 @@
 package io.biplane.cli;
 
 import io.biplane.cli.command.BiplaneCommand;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.process.Timings;
 import io.biplane.cli.start.WarmUp;
 import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.process.Timings;
 
 import sun.misc.Signal;
 

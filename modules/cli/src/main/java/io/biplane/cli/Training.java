@@ -1,9 +1,9 @@
 package io.biplane.cli;
 
 import io.biplane.cli.command.BiplaneCommand;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.process.Timings;
 import io.biplane.cli.start.WarmUp;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.process.Timings;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

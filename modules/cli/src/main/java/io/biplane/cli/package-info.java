@@ -11,7 +11,7 @@
  *
  * <p>Left out: everything that happens in virtual time. Invariants: results go to standard output,
  * all else to standard error; every way to end has a code in
- * {@link io.biplane.cli.process.ExitCode}. Source: docs/reference/conventions.md §2.
+ * {@link io.biplane.search.process.ExitCode}. Source: docs/reference/conventions.md §2.
  *
  * <p>Decisions: docs/decisions/0008, docs/decisions/0148.
  */

@@ -2,7 +2,7 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.cli.process.Interruption;
+import io.biplane.search.process.Interruption;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.biplane.cli;
 
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.scenario.model.Scenario;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

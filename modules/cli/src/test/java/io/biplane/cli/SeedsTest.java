@@ -2,9 +2,9 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.cli.process.FreshJvm;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.search.process.FreshJvm;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

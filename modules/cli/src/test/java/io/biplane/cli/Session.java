@@ -1,10 +1,10 @@
 package io.biplane.cli;
 
 import io.biplane.cli.command.BiplaneCommand;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.process.Timings;
 import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.process.Timings;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 

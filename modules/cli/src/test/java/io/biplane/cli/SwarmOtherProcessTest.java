@@ -3,15 +3,15 @@ package io.biplane.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
-import io.biplane.cli.process.BuildId;
 import io.biplane.clustered.coordinator.Results;
 import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
-import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.scenario.model.Lineage;
+import io.biplane.search.process.BuildId;
+import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.ClientOperation;

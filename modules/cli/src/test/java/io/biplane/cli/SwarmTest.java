@@ -3,12 +3,12 @@ package io.biplane.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
-import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 import io.biplane.testkit.Golden;

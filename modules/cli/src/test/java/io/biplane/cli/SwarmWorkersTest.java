@@ -2,14 +2,14 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.cli.process.BuildId;
-import io.biplane.cli.process.FreshJvm;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.clustered.worker.SwarmWorker;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.search.process.BuildId;
+import io.biplane.search.process.FreshJvm;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.AfterEach;

@@ -2,8 +2,8 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.cli.process.ExitCode;
 import io.biplane.runner.api.RunVerdict;
+import io.biplane.search.process.ExitCode;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

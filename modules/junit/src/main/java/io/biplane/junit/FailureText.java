@@ -3,13 +3,13 @@ package io.biplane.junit;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.shrink.Part;
 import io.biplane.report.page.StoryText;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.observe.MessageText;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,12 +5,12 @@ import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.PartText;
 import io.biplane.junit.shrink.Shrinker;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.shrink.Premises;
 import io.biplane.runner.sweep.FailureClass;
+import io.biplane.testbed.result.Outcome;
 
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 

@@ -2,13 +2,13 @@ package io.biplane.junit;
 
 import io.biplane.junit.instance.TestElements.Written;
 import io.biplane.junit.instance.TestName;
+import io.biplane.runner.own.OwnClass;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.runner.own.OwnClass;
 
 import java.io.IOException;
 import java.io.InputStream;

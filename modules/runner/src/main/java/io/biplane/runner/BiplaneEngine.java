@@ -1,7 +1,5 @@
 package io.biplane.runner;
 
-import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.source.Note;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
@@ -13,6 +11,8 @@ import io.biplane.runner.canary.Planting;
 import io.biplane.runner.driven.Driver;
 import io.biplane.runner.topology.Conflicts;
 import io.biplane.runner.topology.Survival;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.source.Note;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.biplane.runner;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Tick;
-import io.biplane.runner.api.RunObserver;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.List;

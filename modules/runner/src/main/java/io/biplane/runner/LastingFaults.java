@@ -1,5 +1,13 @@
 package io.biplane.runner;
 
+import io.biplane.runner.VerbExecutor.Firing;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.step.DisruptedNode;
+import io.biplane.runner.step.Disruptions;
+import io.biplane.runner.step.PendingRemedies;
+import io.biplane.runner.step.Starts;
+import io.biplane.runner.step.Waiting;
+import io.biplane.runner.topology.Conflicts;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
@@ -9,14 +17,6 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
-import io.biplane.runner.VerbExecutor.Firing;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.step.DisruptedNode;
-import io.biplane.runner.step.Disruptions;
-import io.biplane.runner.step.PendingRemedies;
-import io.biplane.runner.step.Starts;
-import io.biplane.runner.step.Waiting;
-import io.biplane.runner.topology.Conflicts;
 
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.biplane.runner;
 
+import io.biplane.explain.cause.Voters;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.budget.ClusterHealth;
+import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.explain.cause.Voters;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.observe.RunRecorder;
-import io.biplane.runner.api.RunObserver;
-import io.biplane.runner.budget.ClusterHealth;
-import io.biplane.runner.step.Waiting;
 
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.biplane.runner;
 
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.own.OwnClass;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.own.OwnClass;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecks;
 import io.biplane.testbed.verdict.Isolation;

@@ -1,12 +1,12 @@
 package io.biplane.runner;
 
+import io.biplane.explain.path.PathRecorder;
+import io.biplane.runner.api.RunObserver;
 import io.biplane.testbed.client.ClientConfig;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.client.Pending;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Samples;
-import io.biplane.explain.path.PathRecorder;
-import io.biplane.runner.api.RunObserver;
 
 /** Tells the recorder of paths when operations begin and end, and the observer when they end. */
 record PathListener(PathRecorder paths, RunObserver observer) implements OperationListener {

@@ -2,9 +2,9 @@ package io.biplane.runner;
 
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.node.change.NodeChange;
+import io.biplane.runner.VerbExecutor.Firing;
 import io.biplane.settings.kv.ClockLimits;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.runner.VerbExecutor.Firing;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,10 @@
 package io.biplane.runner;
 
+import io.biplane.runner.VerbExecutor.Firing;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.step.DisruptedNode;
+import io.biplane.runner.step.Starts;
+import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -7,11 +12,6 @@ import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.VerbExecutor.Firing;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.step.DisruptedNode;
-import io.biplane.runner.step.Starts;
-import io.biplane.runner.step.Waiting;
 
 import java.util.List;
 import java.util.Optional;

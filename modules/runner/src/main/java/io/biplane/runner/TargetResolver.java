@@ -8,6 +8,8 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
+import io.biplane.runner.step.Spares;
+import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
@@ -18,8 +20,6 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
-import io.biplane.runner.step.Spares;
-import io.biplane.runner.step.StepEffects;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,10 @@
 package io.biplane.runner;
 
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.budget.ClusterHealth.Lack;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
@@ -9,10 +13,6 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.RunObserver;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.budget.ClusterHealth.Lack;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,5 +1,15 @@
 package io.biplane.runner;
 
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.budget.BudgetGuard;
+import io.biplane.runner.step.Disruptions;
+import io.biplane.runner.step.HandOvers;
+import io.biplane.runner.step.PendingRemedies;
+import io.biplane.runner.step.Spares;
+import io.biplane.runner.step.Starts;
+import io.biplane.runner.step.StepEffects;
+import io.biplane.runner.step.StepEffects.Miss;
+import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -14,16 +24,6 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.budget.BudgetGuard;
-import io.biplane.runner.step.Disruptions;
-import io.biplane.runner.step.HandOvers;
-import io.biplane.runner.step.PendingRemedies;
-import io.biplane.runner.step.Spares;
-import io.biplane.runner.step.Starts;
-import io.biplane.runner.step.StepEffects;
-import io.biplane.runner.step.StepEffects.Miss;
-import io.biplane.runner.step.Waiting;
 
 import java.util.ArrayList;
 import java.util.List;

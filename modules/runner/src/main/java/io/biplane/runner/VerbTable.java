@@ -1,7 +1,7 @@
 package io.biplane.runner;
 
-import io.biplane.scenario.timeline.Verb;
 import io.biplane.runner.VerbExecutor.Firing;
+import io.biplane.scenario.timeline.Verb;
 
 import java.util.LinkedHashMap;
 import java.util.List;

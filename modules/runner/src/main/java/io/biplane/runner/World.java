@@ -11,6 +11,8 @@ import io.biplane.kernel.disk.DeviceSpec;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.budget.Convergence;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
@@ -32,8 +34,6 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.invariant.EffectiveSettings;
 import io.biplane.testbed.invariant.TenantIsolation;
-import io.biplane.runner.api.RunRequest;
-import io.biplane.runner.budget.Convergence;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;

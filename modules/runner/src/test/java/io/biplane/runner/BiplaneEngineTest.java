@@ -3,9 +3,6 @@ package io.biplane.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
@@ -13,6 +10,9 @@ import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

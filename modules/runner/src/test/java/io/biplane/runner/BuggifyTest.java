@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.driven.Driver;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.VariantResult;
-import io.biplane.runner.driven.Driver;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

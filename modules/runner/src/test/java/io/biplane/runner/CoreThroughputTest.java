@@ -2,8 +2,8 @@ package io.biplane.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.result.OperationTotal;
 import io.biplane.runner.api.RunResult;
+import io.biplane.testbed.result.OperationTotal;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

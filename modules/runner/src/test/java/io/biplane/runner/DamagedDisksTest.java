@@ -2,12 +2,12 @@ package io.biplane.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.timeline.MachineFault.DamageDisk.Damage;
-import io.biplane.scenario.timeline.MachineFault.DamageDisk.Store;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.timeline.MachineFault.DamageDisk.Damage;
+import io.biplane.scenario.timeline.MachineFault.DamageDisk.Store;
+import io.biplane.testbed.result.Outcome;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.biplane.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.biplane.runner.shrink.Cuts;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -14,7 +15,6 @@ import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.runner.shrink.Cuts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

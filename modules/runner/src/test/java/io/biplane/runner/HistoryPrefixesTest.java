@@ -2,9 +2,9 @@ package io.biplane.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.CheckResult;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.verdict.Isolation;

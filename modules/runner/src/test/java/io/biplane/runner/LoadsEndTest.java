@@ -2,11 +2,11 @@ package io.biplane.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.Outcome;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,12 +2,12 @@ package io.biplane.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.result.FaultWindow;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.result.FaultWindow;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,13 +2,13 @@ package io.biplane.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.history.HistoryEvent;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

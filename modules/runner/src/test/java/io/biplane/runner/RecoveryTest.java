@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
@@ -15,6 +11,10 @@ import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.driven.DrivenRun;
 import io.biplane.runner.driven.Driver;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.result.Outcome;
 
 import org.junit.jupiter.api.Test;
 

@@ -3,13 +3,13 @@ package io.biplane.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunRequest.Reseeding;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,12 +2,12 @@ package io.biplane.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.shrink.Cuts;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.shrink.Cuts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

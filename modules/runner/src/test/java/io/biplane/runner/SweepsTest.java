@@ -7,10 +7,10 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kvserver.invariant.SimulationInvariants;
 import io.biplane.kvserver.replica.ReplicaObserver;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,10 @@ package io.biplane.acceptance.gate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.command.BiplaneCommand;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.process.Timings;
 import io.biplane.runner.BiplaneEngine;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.process.Timings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

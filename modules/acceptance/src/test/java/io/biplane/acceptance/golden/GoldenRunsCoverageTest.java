@@ -2,6 +2,8 @@ package io.biplane.acceptance.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
@@ -18,8 +20,6 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.detail.Cause;
-import io.biplane.runner.api.RunVerdict;
-import io.biplane.runner.api.StepOutcome;
 
 import org.junit.jupiter.api.Test;
 

@@ -2,15 +2,15 @@ package io.biplane.acceptance.golden;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Explanations;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.RunObserver;
-import io.biplane.runner.api.ThresholdResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 import java.util.Locale;

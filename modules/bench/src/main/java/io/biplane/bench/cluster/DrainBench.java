@@ -1,15 +1,15 @@
 package io.biplane.bench.cluster;
 
 import io.biplane.bench.figure.Stopwatch;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,16 +4,16 @@ import com.sun.management.OperatingSystemMXBean;
 
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
-import io.biplane.cli.seeds.SeedList;
-import io.biplane.cli.seeds.Sweeper;
 import io.biplane.report.sweep.SweepFiles;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.seeds.SeedList;
+import io.biplane.search.seeds.Sweeper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.biplane.bench.determinism;
 
-import io.biplane.cli.process.BuildId;
-import io.biplane.cli.seeds.SeedList;
+import io.biplane.search.process.BuildId;
+import io.biplane.search.seeds.SeedList;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

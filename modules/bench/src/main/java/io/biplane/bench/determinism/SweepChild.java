@@ -1,8 +1,8 @@
 package io.biplane.bench.determinism;
 
+import io.biplane.runner.fingerprint.RunFingerprint;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.storage.file.FileTrees;
-import io.biplane.runner.fingerprint.RunFingerprint;
 
 import java.io.IOException;
 import java.nio.file.Files;

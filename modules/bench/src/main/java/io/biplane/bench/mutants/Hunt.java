@@ -1,7 +1,7 @@
 package io.biplane.bench.mutants;
 
-import io.biplane.cli.seeds.SeedList;
 import io.biplane.runner.sweep.FailureClass;
+import io.biplane.search.seeds.SeedList;
 
 import java.io.File;
 import java.io.IOException;

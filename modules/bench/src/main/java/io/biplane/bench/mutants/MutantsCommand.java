@@ -1,12 +1,12 @@
 package io.biplane.bench.mutants;
 
 import io.biplane.cli.flags.BudgetText;
-import io.biplane.cli.flags.CommandFailure;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.seeds.SeedList;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.seeds.SeedList;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

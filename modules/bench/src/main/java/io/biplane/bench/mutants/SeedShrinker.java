@@ -1,16 +1,16 @@
 package io.biplane.bench.mutants;
 
-import io.biplane.cli.shrink.Baseline;
-import io.biplane.cli.shrink.Failing;
-import io.biplane.cli.shrink.Judge;
-import io.biplane.cli.shrink.Smallest;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.shrink.Size;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.search.shrink.Baseline;
+import io.biplane.search.shrink.Failing;
+import io.biplane.search.shrink.Judge;
+import io.biplane.search.shrink.Smallest;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,18 +2,18 @@ package io.biplane.bench.mutants;
 
 import com.sun.management.OperatingSystemMXBean;
 
-import io.biplane.cli.seeds.SeedList;
-import io.biplane.cli.shrink.Judge;
 import io.biplane.raft.RaftInvariantViolation;
 import io.biplane.raft.simulation.Storm;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.seeds.SeedList;
+import io.biplane.search.shrink.Judge;
 
 import java.io.BufferedReader;
 import java.io.IOException;

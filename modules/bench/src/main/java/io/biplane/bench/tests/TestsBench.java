@@ -7,13 +7,13 @@ import io.biplane.bench.cluster.Folders;
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
 import io.biplane.bench.figure.Median;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 
 import java.io.IOException;
 import java.io.InputStream;

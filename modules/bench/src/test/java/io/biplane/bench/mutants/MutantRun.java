@@ -1,9 +1,5 @@
 package io.biplane.bench.mutants;
 
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
@@ -11,6 +7,10 @@ import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.result.Outcome;
 
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -3,15 +3,15 @@ package io.biplane.bench.mutants;
 import com.sun.management.OperatingSystemMXBean;
 
 import io.biplane.cli.command.BiplaneCommand;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.process.Timings;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.process.Timings;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

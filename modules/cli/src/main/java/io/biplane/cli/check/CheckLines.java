@@ -5,11 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.checker.verdict.VerdictJson;
-import io.biplane.cli.flags.CommandFailure;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.report.console.Style;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
 import io.biplane.testbed.result.Outcome;
 
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.biplane.cli.check;
 import io.biplane.checker.draw.AnomalyPicture;
 import io.biplane.checker.verdict.Anomaly;
 import io.biplane.checker.verdict.Verdict;
-import io.biplane.cli.flags.CommandFailure;
+import io.biplane.search.process.CommandFailure;
 import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;

@@ -5,12 +5,12 @@ import io.biplane.checker.history.Operation;
 import io.biplane.checker.suite.Checkers;
 import io.biplane.checker.suite.Settings;
 import io.biplane.checker.verdict.Verdict;
-import io.biplane.cli.flags.CommandFailure;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.store.RunDirectory;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.store.RunDirectory;
 import io.biplane.testbed.result.Outcome;
 
 import java.io.IOException;

@@ -1,19 +1,15 @@
 package io.biplane.cli.command;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.cli.blame.BlameCommand;
-import io.biplane.cli.diff.DiffCommand;
-import io.biplane.cli.failover.FailoverCommand;
-import io.biplane.cli.flags.CommandFailure;
-import io.biplane.cli.process.BuildId;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.shrink.ShrinkCommand;
 import io.biplane.cli.swarm.SwarmCommand;
 import io.biplane.cli.swarm.WorkerCommand;
 import io.biplane.cli.workload.WorkloadCommand;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.search.process.BuildId;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

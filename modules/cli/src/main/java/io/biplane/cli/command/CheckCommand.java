@@ -15,14 +15,14 @@ import io.biplane.cli.check.HistoryInput;
 import io.biplane.cli.check.ModelList;
 import io.biplane.cli.check.RunCheck;
 import io.biplane.cli.check.VerdictText;
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.Problems;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.report.console.Style;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
 import io.biplane.testbed.result.Outcome;
 
 import picocli.CommandLine.Command;

@@ -1,15 +1,15 @@
 package io.biplane.cli.command;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.report.past.Comparison;
 import io.biplane.report.past.ComparisonJson;
 import io.biplane.report.past.ComparisonText;
 import io.biplane.report.past.PastRun;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

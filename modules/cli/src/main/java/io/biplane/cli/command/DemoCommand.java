@@ -1,13 +1,13 @@
 package io.biplane.cli.command;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.DemoFlags;
 import io.biplane.cli.flags.HelpFlag;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.process.Interruption;
 import io.biplane.runner.live.LiveEngine;
 import io.biplane.runner.live.Terminal;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.Interruption;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

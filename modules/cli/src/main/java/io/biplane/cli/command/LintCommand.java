@@ -5,15 +5,15 @@ import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.process.Timings;
 import io.biplane.report.export.JsonText;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.Timings;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

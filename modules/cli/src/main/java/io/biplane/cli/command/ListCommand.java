@@ -3,13 +3,13 @@ package io.biplane.cli.command;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.cli.check.ModelList;
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.report.export.JsonText;
 import io.biplane.scenario.language.reference.Listing;
 import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,17 +1,17 @@
 package io.biplane.cli.command;
 
-import io.biplane.cli.process.Timings;
-import io.biplane.cli.process.Timings.Phase;
 import io.biplane.cli.store.Checkpoints;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.detail.RawSample;
-import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.result.Tick;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.search.process.Timings;
+import io.biplane.search.process.Timings.Phase;
+import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.Tick;
 
 /**
  * Passes everything on, and notes what the command itself wants to know.

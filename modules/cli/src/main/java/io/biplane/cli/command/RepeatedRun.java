@@ -1,20 +1,20 @@
 package io.biplane.cli.command;
 
-import io.biplane.cli.flags.CommandFailure;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.store.Aside;
-import io.biplane.cli.store.RunDirectory;
-import io.biplane.cli.threads.VariantThreads;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.testbed.detail.Following;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.store.Aside;
+import io.biplane.search.store.RunDirectory;
+import io.biplane.search.threads.VariantThreads;
+import io.biplane.testbed.detail.Following;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

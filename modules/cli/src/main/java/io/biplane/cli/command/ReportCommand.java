@@ -1,18 +1,18 @@
 package io.biplane.cli.command;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.MessageFlags;
 import io.biplane.cli.flags.Problems;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.store.RunDirectory;
 import io.biplane.cli.store.SourceFile;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.testbed.detail.Following;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.store.RunDirectory;
+import io.biplane.testbed.detail.Following;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

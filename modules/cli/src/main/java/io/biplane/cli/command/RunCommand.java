@@ -1,18 +1,18 @@
 package io.biplane.cli.command;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.RunFlags;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.process.Timings;
-import io.biplane.cli.seeds.SeedList;
 import io.biplane.cli.seeds.SweepRunner;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.Timings;
+import io.biplane.search.seeds.SeedList;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

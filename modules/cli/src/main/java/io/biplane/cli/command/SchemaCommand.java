@@ -1,9 +1,9 @@
 package io.biplane.cli.command;
 
 import io.biplane.cli.flags.HelpFlag;
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.scenario.language.reference.JsonSchema;
 import io.biplane.scenario.language.reference.ReferencePage;
+import io.biplane.search.process.CliEnvironment;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.kvserver.truth.StackElections;
 import io.biplane.kvserver.truth.StackOutages;
 import io.biplane.raft.config.PlantedBug;
@@ -14,6 +12,8 @@ import io.biplane.raft.truth.TruthOptions;
 import io.biplane.raft.truth.TruthReport;
 import io.biplane.raft.truth.TruthTable;
 import io.biplane.report.export.JsonText;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.ExitCode;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

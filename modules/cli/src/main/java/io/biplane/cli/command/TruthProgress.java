@@ -1,7 +1,7 @@
 package io.biplane.cli.command;
 
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.raft.truth.Truth;
+import io.biplane.search.process.CliEnvironment;
 
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package io.biplane.cli.command;
 
 import io.biplane.cli.flags.HelpFlag;
-import io.biplane.cli.process.CliEnvironment;
+import io.biplane.search.process.CliEnvironment;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

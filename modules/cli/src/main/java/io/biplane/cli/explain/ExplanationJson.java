@@ -3,9 +3,11 @@ package io.biplane.cli.explain;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.report.export.CausesJson;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.search.explain.Answer;
+import io.biplane.search.explain.Narrator;
 import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.detail.OperationPath;
-import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.biplane.cli.explain;
 
-import io.biplane.cli.flags.CommandFailure;
+import io.biplane.search.process.CommandFailure;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

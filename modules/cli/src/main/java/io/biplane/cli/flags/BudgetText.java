@@ -2,6 +2,7 @@ package io.biplane.cli.flags;
 
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.search.process.CommandFailure;
 
 /** Budgets of real time, as flags have them. */
 public final class BudgetText {

@@ -1,8 +1,8 @@
 package io.biplane.cli.flags;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.report.console.Annotation;
+import io.biplane.search.process.CliEnvironment;
 
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,7 +1,7 @@
 package io.biplane.cli.flags;
 
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.report.console.Style;
+import io.biplane.search.process.CliEnvironment;
 
 import picocli.CommandLine.Option;
 

@@ -1,12 +1,13 @@
 package io.biplane.cli.flags;
 
-import io.biplane.cli.process.BuildId;
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.runner.live.DemoRequest;
 import io.biplane.runner.live.DemoRequest.Access;
 import io.biplane.runner.live.DemoRequest.Cluster;
 import io.biplane.runner.live.DemoRequest.Files;
 import io.biplane.runner.live.DemoRequest.Layout;
+import io.biplane.search.process.BuildId;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
 
 import picocli.CommandLine.Option;
 

@@ -1,5 +1,7 @@
 package io.biplane.cli.flags;
 
+import io.biplane.search.process.CommandFailure;
+
 import java.util.Optional;
 
 /** What {@code --jobs} comes to. */

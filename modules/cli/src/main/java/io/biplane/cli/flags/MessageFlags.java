@@ -2,6 +2,7 @@ package io.biplane.cli.flags;
 
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.search.process.CommandFailure;
 
 import picocli.CommandLine.Option;
 

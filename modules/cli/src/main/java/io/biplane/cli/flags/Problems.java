@@ -1,8 +1,6 @@
 package io.biplane.cli.flags;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.report.console.Annotation;
 import io.biplane.report.console.ProblemPrinter;
 import io.biplane.scenario.language.InvalidScenario;
@@ -10,6 +8,8 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.ExitCode;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,11 @@
 package io.biplane.cli.flags;
 
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.Style;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package io.biplane.cli.flags;
 
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
+import io.biplane.runner.api.ShellWord;
+import io.biplane.runner.own.OwnClass;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -11,8 +11,9 @@ import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.runner.api.ShellWord;
-import io.biplane.runner.own.OwnClass;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Option;

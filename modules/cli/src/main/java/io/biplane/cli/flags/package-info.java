@@ -5,7 +5,7 @@
  * {@link io.biplane.cli.flags.ScenarioFlags} go over a scenario's own values,
  * {@link io.biplane.cli.flags.RunFlags} say where results go and how much is printed,
  * {@link io.biplane.cli.flags.InspectFlags} what of a replay is looked at closely. A value that is
- * wrong is a {@link io.biplane.cli.flags.CommandFailure}.
+ * wrong is a {@link io.biplane.search.process.CommandFailure}.
  *
  * <p>Picocli sets the fields; methods give checked values. Precedence: flag, environment, scenario,
  * default.

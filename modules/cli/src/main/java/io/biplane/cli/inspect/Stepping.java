@@ -1,9 +1,9 @@
 package io.biplane.cli.inspect;
 
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.report.console.Style;
 import io.biplane.report.console.TraceLine;
+import io.biplane.search.process.CliEnvironment;
 import io.biplane.testbed.result.Inspection;
 
 import java.io.BufferedReader;

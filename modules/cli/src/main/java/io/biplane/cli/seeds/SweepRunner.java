@@ -1,24 +1,26 @@
 package io.biplane.cli.seeds;
 
 import io.biplane.cli.flags.CodeHost;
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.RunFlags;
-import io.biplane.cli.process.BuildId;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.store.RunFolder;
 import io.biplane.report.console.Annotations;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.Style;
 import io.biplane.report.console.SweepConsole;
 import io.biplane.report.sweep.SweepFiles;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.BuildId;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.seeds.SeedList;
+import io.biplane.search.seeds.Sweeper;
+import io.biplane.search.store.RunFolder;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,8 +7,7 @@
  * needs. What a run came to is kept as it ends; an interruption leaves what was finished.
  *
  * <p>Wall-clock time is shown, and stands in no file but {@code biplane.log}. Left out: the
- * statistics (package {@code runner.sweep}), files and pictures (package
- * {@code report.sweep}).
+ * statistics (package {@code runner.sweep}), files and pictures (package {@code report.sweep}).
  *
  * <p>Decisions: docs/decisions/0137.
  */

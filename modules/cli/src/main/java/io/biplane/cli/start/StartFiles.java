@@ -1,6 +1,6 @@
 package io.biplane.cli.start;
 
-import io.biplane.cli.process.BuildId;
+import io.biplane.search.process.BuildId;
 import io.biplane.storage.chronicle.GeneratedClasses;
 
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.biplane.cli.store;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.search.store.RunFolder;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

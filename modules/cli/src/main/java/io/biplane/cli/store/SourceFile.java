@@ -1,10 +1,11 @@
 package io.biplane.cli.store;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.cli.process.CliEnvironment;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.store.RunDirectory;
 
 import picocli.CommandLine;
 

@@ -1,10 +1,10 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.clustered.message.ToWorker;
-import io.biplane.storage.file.FileTrees;
 import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.swarm.SwarmRun.Confirmation;
+import io.biplane.storage.file.FileTrees;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.cli.process.Dependent;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.store.ReplayLine;
-import io.biplane.cli.store.RunFolder;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.search.process.Dependent;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.store.ReplayLine;
+import io.biplane.search.store.RunFolder;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

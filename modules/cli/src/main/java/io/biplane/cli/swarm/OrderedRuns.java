@@ -1,15 +1,16 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.worker.Simulator;
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.swarm.Workers;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.threads.VariantThreads;
 import io.biplane.clustered.message.Json;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.threads.VariantThreads;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

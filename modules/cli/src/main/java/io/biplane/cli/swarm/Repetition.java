@@ -6,6 +6,7 @@ import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.swarm.SwarmRun.Confirmation;
 import io.biplane.runner.swarm.SwarmRun.Verdict;
+import io.biplane.search.swarm.Orders;
 
 import java.io.IOException;
 import java.io.PrintStream;

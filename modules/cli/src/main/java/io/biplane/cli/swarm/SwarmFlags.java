@@ -1,17 +1,18 @@
 package io.biplane.cli.swarm;
 
 import io.biplane.cli.flags.BudgetText;
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.seeds.SeedList;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.SwarmConsole;
-import io.biplane.scenario.model.Lineage;
 import io.biplane.runner.swarm.Floors;
 import io.biplane.runner.swarm.Swarm;
+import io.biplane.scenario.model.Lineage;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.seeds.SeedList;
+import io.biplane.search.swarm.ClassBudget;
 
 import picocli.CommandLine.Option;
 

@@ -1,15 +1,15 @@
 package io.biplane.cli.swarm;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.Jobs;
-import io.biplane.cli.process.BuildId;
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.ExitCode;
-import io.biplane.cli.process.Interruption;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.clustered.worker.SwarmWorker;
+import io.biplane.search.process.BuildId;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.Interruption;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package io.biplane.cli.workload;
 
-import io.biplane.cli.flags.CommandFailure;
+import io.biplane.search.process.CommandFailure;
 import io.biplane.sql.user.ScramVerifier;
 
 import java.nio.ByteBuffer;

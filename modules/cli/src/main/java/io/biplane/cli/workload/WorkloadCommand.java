@@ -1,8 +1,8 @@
 package io.biplane.cli.workload;
 
-import io.biplane.cli.flags.CommandFailure;
 import io.biplane.cli.flags.HelpFlag;
-import io.biplane.cli.process.CliEnvironment;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

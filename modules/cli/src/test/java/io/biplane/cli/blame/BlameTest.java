@@ -3,10 +3,10 @@ package io.biplane.cli.blame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.Session;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.cli.Planted;
 import io.biplane.cli.Session;
-import io.biplane.testbed.result.FaultWindow;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.testbed.result.FaultWindow;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

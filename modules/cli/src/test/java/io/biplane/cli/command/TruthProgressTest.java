@@ -2,9 +2,9 @@ package io.biplane.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.cli.process.CliEnvironment;
-import io.biplane.cli.process.Interruption;
-import io.biplane.cli.process.Timings;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.process.Timings;
 
 import org.junit.jupiter.api.Test;
 

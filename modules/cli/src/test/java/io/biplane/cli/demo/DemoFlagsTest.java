@@ -3,7 +3,7 @@ package io.biplane.cli.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.cli.Session;
-import io.biplane.cli.process.Interruption;
+import io.biplane.search.process.Interruption;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -9,10 +9,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.biplane.cli.Session;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;

@@ -8,15 +8,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.biplane.cli.Planted;
 import io.biplane.cli.Session;
 import io.biplane.kernel.fault.HostFault;
-import io.biplane.testbed.detail.Details;
-import io.biplane.testbed.history.HistoryEvent;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.detail.Details;
+import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;

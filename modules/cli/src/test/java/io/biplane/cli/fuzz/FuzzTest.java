@@ -2,9 +2,9 @@ package io.biplane.cli.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.ThresholdResult;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.ThresholdResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

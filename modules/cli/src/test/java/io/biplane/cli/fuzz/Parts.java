@@ -1,6 +1,8 @@
 package io.biplane.cli.fuzz;
 
 import io.biplane.cli.fuzz.Account.Operation;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.model.LoadSpec;
@@ -9,8 +11,6 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Phase;
-import io.biplane.runner.api.ThresholdResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.Comparator;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.biplane.cli.fuzz;
 
 import io.biplane.cli.fuzz.Account.Operation;
 import io.biplane.cli.fuzz.Parts.Part;
+import io.biplane.runner.api.ThresholdResult;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.runner.api.ThresholdResult;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,9 @@ import static io.biplane.cli.fuzz.Readings.unknown;
 
 import io.biplane.cli.fuzz.Account.Operation;
 import io.biplane.cli.fuzz.Parts.Part;
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
@@ -23,9 +26,6 @@ import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
-import io.biplane.runner.api.Measure;
-import io.biplane.runner.api.ThresholdResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.Comparator;

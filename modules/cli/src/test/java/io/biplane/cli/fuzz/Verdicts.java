@@ -1,11 +1,11 @@
 package io.biplane.cli.fuzz;
 
 import io.biplane.cli.Session;
-import io.biplane.scenario.model.Scenario;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.model.Scenario;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.biplane.clustered.worker;
 
 import io.biplane.clustered.message.Json;
-import io.biplane.testbed.files.WholeFile;
 import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -14,8 +14,8 @@ import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
 import io.biplane.clustered.worker.SwarmWorker;
-import io.biplane.scenario.model.Lineage;
 import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.scenario.model.Lineage;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

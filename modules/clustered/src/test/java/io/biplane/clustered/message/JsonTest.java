@@ -3,14 +3,14 @@ package io.biplane.clustered.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 
 import org.junit.jupiter.api.Test;
 

@@ -7,10 +7,10 @@ import io.biplane.clustered.coordinator.SwarmCoordinator;
 import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.HostPort;
-import io.biplane.scenario.model.Lineage;
 import io.biplane.runner.swarm.Reach;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.scenario.model.Lineage;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

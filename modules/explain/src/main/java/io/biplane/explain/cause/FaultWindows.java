@@ -1,12 +1,12 @@
 package io.biplane.explain.cause;
 
+import io.biplane.explain.path.Losses;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
-import io.biplane.explain.path.Losses;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.FaultWindow.Action;
 import io.biplane.testbed.result.FaultWindow.Subject;

@@ -1,10 +1,10 @@
 package io.biplane.explain.cause;
 
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.explain.path.Losses;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
-import io.biplane.explain.path.Losses;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;

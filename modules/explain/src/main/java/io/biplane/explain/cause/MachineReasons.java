@@ -2,11 +2,11 @@ package io.biplane.explain.cause;
 
 import static io.biplane.explain.cause.PathWaits.machine;
 
+import io.biplane.explain.path.Losses;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.OperationPath.Step;
-import io.biplane.explain.path.Losses;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 

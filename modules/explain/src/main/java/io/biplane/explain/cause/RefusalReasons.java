@@ -2,12 +2,12 @@ package io.biplane.explain.cause;
 
 import static io.biplane.explain.cause.Reasons.one;
 
+import io.biplane.explain.path.Losses;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
 import io.biplane.testbed.detail.OperationPath.Step;
-import io.biplane.explain.path.Losses;
 import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.biplane.explain.path;
 
-import io.biplane.testbed.detail.Waited;
-
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.Causes;
@@ -14,6 +12,7 @@ import io.biplane.testbed.detail.CauseListener;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.detail.Waited;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,12 +2,12 @@ package io.biplane.explain.cause;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.explain.path.Losses;
 import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.OperationPath.Part;
 import io.biplane.testbed.detail.RawSample;
-import io.biplane.explain.path.Losses;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.FaultWindow.Action;
 import io.biplane.testbed.result.FaultWindow.Subject;

@@ -2,8 +2,8 @@ package io.biplane.gateway.console;
 
 import io.biplane.gateway.console.ConsoleCommand.Answer;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.language.StepReader;
 import io.biplane.runner.LiveRun;
+import io.biplane.scenario.language.StepReader;
 
 import java.util.LinkedHashMap;
 import java.util.List;

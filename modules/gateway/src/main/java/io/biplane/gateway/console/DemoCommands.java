@@ -2,11 +2,11 @@ package io.biplane.gateway.console;
 
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
+import io.biplane.runner.LiveRun;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.runner.LiveRun;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

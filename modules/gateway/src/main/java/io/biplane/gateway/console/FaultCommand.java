@@ -1,11 +1,11 @@
 package io.biplane.gateway.console;
 
+import io.biplane.runner.LiveRun;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
-import io.biplane.runner.LiveRun;
 
 import java.util.stream.Collectors;
 

@@ -2,9 +2,9 @@ package io.biplane.gateway.console;
 
 import io.biplane.gateway.console.Tempo.Hurry;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.LiveRun;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
-import io.biplane.runner.LiveRun;
 
 import java.util.Locale;
 import java.util.Optional;

@@ -11,11 +11,11 @@ import io.biplane.gateway.tls.ServerCertificate;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.ReplayDiverged;
-import io.biplane.testbed.files.WholeFile;
 import io.biplane.runner.live.DemoRequest;
 import io.biplane.runner.live.LiveEngine;
 import io.biplane.runner.live.ReplayView;
 import io.biplane.runner.live.Terminal;
+import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.observe.TraceReading;
 
 import java.io.IOException;

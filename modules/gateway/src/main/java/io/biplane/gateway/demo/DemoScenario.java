@@ -1,13 +1,13 @@
 package io.biplane.gateway.demo;
 
+import io.biplane.runner.live.DemoRequest.Cluster;
+import io.biplane.runner.live.DemoRequest.Layout;
+import io.biplane.runner.live.LiveEngine.CannotServe;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.runner.live.DemoRequest.Cluster;
-import io.biplane.runner.live.DemoRequest.Layout;
-import io.biplane.runner.live.LiveEngine.CannotServe;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -6,6 +6,8 @@ import io.biplane.gateway.console.Tempo;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.LiveRun;
+import io.biplane.runner.api.RunObserver;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -14,8 +16,6 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.LiveRun;
-import io.biplane.runner.api.RunObserver;
 
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -6,12 +6,12 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.gateway.live.Sessions;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.runner.LiveRun;
+import io.biplane.runner.api.RunObserver;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.runner.LiveRun;
-import io.biplane.runner.api.RunObserver;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

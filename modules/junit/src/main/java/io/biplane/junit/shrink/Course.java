@@ -1,15 +1,15 @@
 package io.biplane.junit.shrink;
 
 import io.biplane.junit.shrink.Part.Step;
+import io.biplane.runner.driven.DrivenRun;
+import io.biplane.runner.shrink.Pairings;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.shrink.Size.Operation;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.driven.DrivenRun;
-import io.biplane.runner.shrink.Pairings;
-import io.biplane.runner.shrink.Size;
-import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package io.biplane.junit.shrink;
 
+import io.biplane.runner.shrink.Cuts;
+import io.biplane.runner.shrink.Size.Operation;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -10,8 +12,6 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.runner.shrink.Cuts;
-import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.List;

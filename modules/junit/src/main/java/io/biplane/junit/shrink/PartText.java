@@ -1,10 +1,10 @@
 package io.biplane.junit.shrink;
 
 import io.biplane.junit.shrink.Part.Step;
-import io.biplane.scenario.language.schema.BadValue;
-import io.biplane.scenario.language.types.DurationText;
 import io.biplane.runner.shrink.Cuts;
 import io.biplane.runner.shrink.Size.Operation;
+import io.biplane.scenario.language.schema.BadValue;
+import io.biplane.scenario.language.types.DurationText;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,12 +1,12 @@
 package io.biplane.junit.shrink;
 
 import io.biplane.junit.shrink.Part.Step;
-import io.biplane.scenario.model.LoadSpec;
 import io.biplane.runner.shrink.DeltaDebugging;
 import io.biplane.runner.shrink.Pairings;
 import io.biplane.runner.shrink.Premises;
 import io.biplane.runner.shrink.Size;
 import io.biplane.runner.shrink.Size.Operation;
+import io.biplane.scenario.model.LoadSpec;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,8 +1,8 @@
 package io.biplane.junit.shrink;
 
+import io.biplane.runner.driven.DrivenRun;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.runner.driven.DrivenRun;
 
 import java.util.ArrayList;
 import java.util.List;

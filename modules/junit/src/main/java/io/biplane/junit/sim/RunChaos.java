@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.node.drain.DrainOptions;
+import io.biplane.runner.step.DisruptedNode;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
@@ -12,7 +13,6 @@ import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.step.DisruptedNode;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
+import io.biplane.runner.shrink.Premises;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
@@ -12,7 +13,6 @@ import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.runner.shrink.Premises;
 
 import java.util.Comparator;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.threads.SeedThread;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.driven.DrivenRun;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.schema.BadValue;
@@ -13,7 +14,6 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.driven.DrivenRun;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 /**
- * What led to something, drawn: {@link io.biplane.runner.cone.SpaceTime} as a picture in a
- * page of its own, and as text for terminals.
+ * What led to something, drawn: {@link io.biplane.runner.cone.SpaceTime} as a picture in a page of
+ * its own, and as text for terminals.
  *
  * <p>Entry types: {@link io.biplane.report.cone.ConePage}, {@link io.biplane.report.cone.ConeText}.
  * Lanes stand side by side, time runs downwards, messages are arrows: the space-time diagrams of L.

@@ -1,7 +1,5 @@
 package io.biplane.report.console;
 
-import io.biplane.scenario.source.SourcePosition;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.RunVerdict;
@@ -10,6 +8,8 @@ import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.ArrayList;
 import java.util.Comparator;

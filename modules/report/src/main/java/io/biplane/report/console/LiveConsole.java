@@ -1,6 +1,9 @@
 package io.biplane.report.console;
 
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.LoadSpec;
@@ -9,9 +12,6 @@ import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.timeline.Amounts;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Tick;
-import io.biplane.runner.api.RunHeader;
-import io.biplane.runner.api.RunObserver;
-import io.biplane.runner.api.VariantResult;
 
 import java.io.PrintStream;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.biplane.report.console;
 
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.biplane.report.console;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.RunVerdict;
+import io.biplane.testbed.result.Outcome;
 
 /**
  * How text is marked.

@@ -1,6 +1,11 @@
 package io.biplane.report.console;
 
 import io.biplane.checker.history.Visible;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.result.ErrorTotal;
@@ -10,11 +15,6 @@ import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.api.ThresholdResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.biplane.report.console;
 
-import io.biplane.scenario.expect.Coverage;
 import io.biplane.runner.swarm.BuggifyCoverage;
 import io.biplane.runner.swarm.ChangeCoverage;
 import io.biplane.runner.swarm.Floors;
@@ -8,6 +7,7 @@ import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.Share;
+import io.biplane.scenario.expect.Coverage;
 
 import java.io.PrintStream;
 import java.util.Arrays;

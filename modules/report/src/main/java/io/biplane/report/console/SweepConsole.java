@@ -1,6 +1,5 @@
 package io.biplane.report.console;
 
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.sweep.MeasureDistribution;
 import io.biplane.runner.sweep.SeedRun;
@@ -9,6 +8,7 @@ import io.biplane.runner.sweep.Sweep;
 import io.biplane.runner.sweep.VariantStatistics;
 import io.biplane.runner.sweep.VariantStatistics.OfExpectation;
 import io.biplane.runner.sweep.VariantStatistics.OfMeasure;
+import io.biplane.testbed.result.Outcome;
 
 import java.io.PrintStream;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package io.biplane.report.export;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.scenario.expect.Bound;
-import io.biplane.scenario.expect.Metric;
-import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.result.OperationTotal;
-import io.biplane.testbed.result.Phase;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.expect.Bound;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.result.OperationTotal;
+import io.biplane.testbed.result.Phase;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,9 @@
 package io.biplane.report.export;
 
 import io.biplane.report.export.MetricFamily.Type;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.FaultWindow;
@@ -8,9 +11,6 @@ import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.Series;
 import io.biplane.testbed.result.Tick;
-import io.biplane.runner.api.ReportWriter;
-import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.nio.file.Path;

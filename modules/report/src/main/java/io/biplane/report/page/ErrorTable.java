@@ -1,8 +1,8 @@
 package io.biplane.report.page;
 
 import io.biplane.report.picture.TimeAxis;
-import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.ErrorTotal;
 
 /** What clients were told whose operations did not end well; nothing when all did. */
 final class ErrorTable {

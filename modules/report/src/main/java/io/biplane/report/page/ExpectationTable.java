@@ -1,11 +1,11 @@
 package io.biplane.report.page;
 
 import io.biplane.report.picture.TimeAxis;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package io.biplane.report.page;
 
 import io.biplane.report.picture.ClientOutages;
 import io.biplane.report.picture.TimeAxis;
-import io.biplane.testbed.detail.RawSample;
-import io.biplane.testbed.measure.Silences.Silence;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.measure.Silences.Silence;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.biplane.report.page;
 
-import io.biplane.testbed.detail.RawSample;
-import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.result.OperationTotal;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.result.OperationTotal;
 
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;

@@ -1,8 +1,8 @@
 package io.biplane.report.page;
 
-import io.biplane.testbed.files.WholeFile;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
+import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
 import java.nio.file.Path;

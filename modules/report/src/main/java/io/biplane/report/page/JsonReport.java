@@ -6,6 +6,13 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 
 import io.biplane.report.export.CausesJson;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.ErrorTotal;
@@ -15,13 +22,6 @@ import io.biplane.testbed.result.MachineUse;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.Measure;
-import io.biplane.runner.api.ReportWriter;
-import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.api.ThresholdResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.io.IOException;
 import java.io.Writer;

@@ -1,17 +1,17 @@
 package io.biplane.report.page;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.model.Variant;
-import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.result.ErrorTotal;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.Variant;
+import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.result.ErrorTotal;
+import io.biplane.testbed.result.Outcome;
 
 import java.io.IOException;
 import java.io.StringWriter;

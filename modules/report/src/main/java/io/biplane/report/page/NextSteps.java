@@ -1,13 +1,13 @@
 package io.biplane.report.page;
 
 import io.biplane.report.picture.ClientOutages;
-import io.biplane.testbed.measure.Silences.Silence;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ShellWord;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.measure.Silences.Silence;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.Comparator;
 import java.util.Locale;

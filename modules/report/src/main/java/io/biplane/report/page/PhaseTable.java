@@ -1,9 +1,9 @@
 package io.biplane.report.page;
 
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.LinkedHashSet;
 import java.util.List;

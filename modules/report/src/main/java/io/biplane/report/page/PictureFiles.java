@@ -8,11 +8,11 @@ import io.biplane.report.picture.RawLatencyPicture;
 import io.biplane.report.picture.SeriesPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.sequence.MessagePicture;
-import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.result.Lane;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.result.Lane;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.biplane.report.page;
 
-import io.biplane.testbed.result.Series;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.Series;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

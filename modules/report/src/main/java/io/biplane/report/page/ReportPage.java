@@ -4,11 +4,11 @@ import io.biplane.report.picture.ComparePicture;
 import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.sweep.VariantStatistics;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.Locale;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.biplane.report.page;
 
 import io.biplane.report.picture.ClientOutages;
 import io.biplane.report.picture.TimeAxis;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.RawSample;
@@ -12,8 +14,6 @@ import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,10 +2,10 @@ package io.biplane.report.page;
 
 import io.biplane.report.sequence.TrackPicture;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.files.WholeFile;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
 import java.nio.file.Path;

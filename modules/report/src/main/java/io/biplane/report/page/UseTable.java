@@ -1,7 +1,7 @@
 package io.biplane.report.page;
 
-import io.biplane.testbed.result.MachineUse;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.MachineUse;
 
 import java.util.List;
 import java.util.Locale;

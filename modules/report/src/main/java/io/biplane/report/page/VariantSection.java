@@ -8,9 +8,9 @@ import io.biplane.report.picture.RatePicture;
 import io.biplane.report.picture.RawLatencyPicture;
 import io.biplane.report.picture.SeriesPicture;
 import io.biplane.report.picture.TimeAxis;
-import io.biplane.testbed.result.Lane;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.Lane;
 
 import java.util.List;
 import java.util.stream.Collectors;

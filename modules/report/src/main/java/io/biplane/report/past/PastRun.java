@@ -1,10 +1,10 @@
 package io.biplane.report.past;
 
 import io.biplane.report.sweep.SweepFiles;
-import io.biplane.scenario.expect.Metric;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.sweep.VariantStatistics;
+import io.biplane.scenario.expect.Metric;
 
 import java.io.IOException;
 import java.io.Reader;

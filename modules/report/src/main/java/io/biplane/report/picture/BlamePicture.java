@@ -2,8 +2,8 @@ package io.biplane.report.picture;
 
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.result.FaultWindow;
 import io.biplane.runner.sweep.Moment;
+import io.biplane.testbed.result.FaultWindow;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -1,9 +1,9 @@
 package io.biplane.report.picture;
 
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.measure.Silences.Silence;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.Comparator;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.biplane.report.picture;
 
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Series;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.List;

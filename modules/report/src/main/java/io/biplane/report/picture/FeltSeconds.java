@@ -1,7 +1,7 @@
 package io.biplane.report.picture;
 
-import io.biplane.testbed.detail.RawSample;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.detail.RawSample;
 
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package io.biplane.report.picture;
 
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.result.OperationTotal;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.OperationTotal;
 
 import java.util.List;
 

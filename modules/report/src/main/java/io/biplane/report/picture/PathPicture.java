@@ -2,11 +2,11 @@ package io.biplane.report.picture;
 
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.RawSample;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -2,9 +2,9 @@ package io.biplane.report.picture;
 
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.biplane.report.picture;
 
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
 

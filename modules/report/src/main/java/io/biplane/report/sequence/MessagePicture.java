@@ -4,11 +4,11 @@ import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.report.svg.SvgNumber;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Message;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayList;
 import java.util.EnumMap;

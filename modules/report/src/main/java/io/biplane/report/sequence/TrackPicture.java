@@ -4,8 +4,8 @@ import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.report.svg.SvgNumber;
-import io.biplane.testbed.result.FaultWindow;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.FaultWindow;
 
 import java.util.ArrayList;
 import java.util.List;

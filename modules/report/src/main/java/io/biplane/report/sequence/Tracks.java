@@ -1,9 +1,9 @@
 package io.biplane.report.sequence;
 
 import io.biplane.report.svg.SvgNumber;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.history.HistoryEvent;
-import io.biplane.runner.api.VariantResult;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.biplane.report.swarm;
 
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.runner.swarm.ChangeCoverage;
+import io.biplane.testbed.result.ChangesSeen;
 
 import java.util.stream.Collectors;
 

@@ -1,11 +1,11 @@
 package io.biplane.report.swarm;
 
 import io.biplane.report.sweep.SweepFiles;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.testbed.files.WholeFile;
 import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,8 +3,6 @@ package io.biplane.report.swarm;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.report.export.JsonText;
-import io.biplane.scenario.expect.Coverage;
-import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.runner.swarm.BuggifyCoverage;
 import io.biplane.runner.swarm.CanaryRun;
 import io.biplane.runner.swarm.ChangeCoverage;
@@ -15,6 +13,8 @@ import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Share;
+import io.biplane.scenario.expect.Coverage;
+import io.biplane.testbed.result.ChangesSeen;
 
 import java.io.IOException;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.biplane.report.sweep;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.report.export.Exported;
-import io.biplane.scenario.expect.Bound;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
 import io.biplane.runner.sweep.VariantStatistics;
+import io.biplane.scenario.expect.Bound;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

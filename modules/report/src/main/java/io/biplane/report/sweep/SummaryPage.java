@@ -3,7 +3,6 @@ package io.biplane.report.sweep;
 import io.biplane.report.page.PageStyle;
 import io.biplane.report.picture.OutagePicture;
 import io.biplane.report.svg.Svg;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.sweep.MeasureDistribution;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Share;
@@ -11,6 +10,7 @@ import io.biplane.runner.sweep.Sweep;
 import io.biplane.runner.sweep.VariantStatistics;
 import io.biplane.runner.sweep.VariantStatistics.OfExpectation;
 import io.biplane.runner.sweep.VariantStatistics.OfMeasure;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.List;
 import java.util.Locale;

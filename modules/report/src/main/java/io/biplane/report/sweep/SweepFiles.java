@@ -2,9 +2,9 @@ package io.biplane.report.sweep;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.report.picture.OutagePicture;
-import io.biplane.testbed.files.WholeFile;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,13 +2,6 @@ package io.biplane.report.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Lineage;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.source.SourcePosition;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.ThresholdResult;
@@ -18,6 +11,13 @@ import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Lineage;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.testbed.result.Outcome;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,13 @@ package io.biplane.report.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.ThresholdResult;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
@@ -22,13 +29,6 @@ import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
 import io.biplane.testbed.result.Tick;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.RunHeader;
-import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.RunVerdict;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.api.ThresholdResult;
-import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

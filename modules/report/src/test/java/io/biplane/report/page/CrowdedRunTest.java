@@ -14,6 +14,8 @@ import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.sequence.MessagePicture;
 import io.biplane.report.sequence.TrackPicture;
 import io.biplane.report.svg.WrittenLabels;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Details;
@@ -32,8 +34,6 @@ import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Series;
-import io.biplane.runner.api.RunVerdict;
-import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

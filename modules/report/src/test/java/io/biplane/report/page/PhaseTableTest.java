@@ -2,14 +2,14 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
-import io.biplane.runner.api.RunVerdict;
-import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

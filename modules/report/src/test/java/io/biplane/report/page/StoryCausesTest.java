@@ -2,9 +2,9 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.result.Series;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.Series;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

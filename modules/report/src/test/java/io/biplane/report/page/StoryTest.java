@@ -2,6 +2,9 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.detail.Details;
@@ -18,9 +21,6 @@ import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.RunVerdict;
-import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

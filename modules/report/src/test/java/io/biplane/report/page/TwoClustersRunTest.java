@@ -6,9 +6,9 @@ import io.biplane.report.export.MetricsReport;
 import io.biplane.report.picture.LanePicture;
 import io.biplane.report.picture.RatePicture;
 import io.biplane.report.picture.TimeAxis;
-import io.biplane.testbed.result.Lane;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.Lane;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -2,14 +2,14 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.fingerprint.WholeRun;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.api.RunObserver;
-import io.biplane.runner.api.VariantResult;
-import io.biplane.runner.fingerprint.WholeRun;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -2,14 +2,14 @@ package io.biplane.report.sequence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Variant;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.detail.Explanations;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.history.HistoryEvent.Type;
-import io.biplane.runner.api.RunVerdict;
-import io.biplane.runner.api.VariantResult;
 
 import org.junit.jupiter.api.Test;
 

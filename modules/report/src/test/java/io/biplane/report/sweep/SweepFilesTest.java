@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.report.past.PastRun;
-import io.biplane.scenario.expect.Threshold;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.SeedRun.Ending;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.scenario.expect.Threshold;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.result.Outcome;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

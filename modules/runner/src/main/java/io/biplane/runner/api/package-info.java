@@ -2,8 +2,8 @@
  * What the runner of scenarios is given, what it tells while it runs, and what it gives back: the
  * contract with the command, the console and the reports.
  *
- * <p>Entry types: {@link io.biplane.runner.api.ScenarioEngine} (the port through which the
- * command starts a run; the implementation is found as a service),
+ * <p>Entry types: {@link io.biplane.runner.api.ScenarioEngine} (the port through which the command
+ * starts a run; the implementation is found as a service),
  * {@link io.biplane.runner.api.RunObserver} (what is told while the run goes on) and
  * {@link io.biplane.runner.api.RunResult}.
  *

@@ -5,6 +5,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.change.NodeState;
+import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.AdminVerb;
@@ -19,7 +20,6 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Faults;
-import io.biplane.runner.step.StepEffects;
 
 import java.util.Comparator;
 import java.util.List;

@@ -3,15 +3,15 @@ package io.biplane.runner.canary;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.runner.api.Canary;
+import io.biplane.runner.driven.DrivenRun;
+import io.biplane.runner.driven.Driver;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.history.History;
 import io.biplane.testbed.history.HistoryEvent;
-import io.biplane.runner.api.Canary;
-import io.biplane.runner.driven.DrivenRun;
-import io.biplane.runner.driven.Driver;
 
 import java.util.LinkedHashMap;
 import java.util.List;

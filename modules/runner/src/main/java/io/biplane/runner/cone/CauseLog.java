@@ -3,6 +3,7 @@ package io.biplane.runner.cone;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.runner.api.RunObserver;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.change.TestbedChange;
@@ -11,7 +12,6 @@ import io.biplane.testbed.detail.CauseListener;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.api.RunObserver;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,14 +1,14 @@
 package io.biplane.runner.cone;
 
 import io.biplane.kernel.trace.StateChange;
-import io.biplane.testbed.cluster.SimClusters;
-import io.biplane.testbed.observe.MessageText;
 import io.biplane.runner.cone.CauseLog.Change;
 import io.biplane.runner.cone.CauseLog.Ended;
 import io.biplane.runner.cone.SpaceTime.Arrow;
 import io.biplane.runner.cone.SpaceTime.Kind;
 import io.biplane.runner.cone.SpaceTime.Mark;
 import io.biplane.runner.cone.SpaceTime.Way;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.observe.MessageText;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,13 +3,13 @@ package io.biplane.runner.cone;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kernel.trace.TraceNames;
+import io.biplane.runner.api.RunObserver;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.CauseListener;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.observe.MessageText;
-import io.biplane.runner.api.RunObserver;
 
 import java.util.ArrayList;
 import java.util.BitSet;

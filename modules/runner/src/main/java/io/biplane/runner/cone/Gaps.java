@@ -1,9 +1,9 @@
 package io.biplane.runner.cone;
 
-import io.biplane.testbed.detail.OperationPath;
 import io.biplane.runner.cone.SpaceTime.Arrow;
 import io.biplane.runner.cone.SpaceTime.Mark;
 import io.biplane.runner.cone.SpaceTime.Silence;
+import io.biplane.testbed.detail.OperationPath;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.biplane.runner.cone;
 
-import io.biplane.testbed.detail.RawSample;
 import io.biplane.runner.cone.CauseLog.Change;
 import io.biplane.runner.cone.CauseLog.Ended;
+import io.biplane.testbed.detail.RawSample;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.biplane.runner.cone;
 
+import io.biplane.runner.cone.SpaceTime.Kind;
+import io.biplane.runner.cone.SpaceTime.Mark;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.cone.SpaceTime.Kind;
-import io.biplane.runner.cone.SpaceTime.Mark;
 
 import java.util.ArrayList;
 import java.util.Comparator;

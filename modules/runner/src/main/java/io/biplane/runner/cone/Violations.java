@@ -1,12 +1,5 @@
 package io.biplane.runner.cone;
 
-import io.biplane.scenario.expect.Check;
-import io.biplane.scenario.expect.LoadMetric;
-import io.biplane.scenario.expect.Metric;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.testbed.cluster.SimClusters;
-import io.biplane.testbed.history.HistoryEvent;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.LoadChecks;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
@@ -15,6 +8,13 @@ import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.cone.CauseLog.Change;
 import io.biplane.runner.cone.CauseLog.Ended;
 import io.biplane.runner.sweep.FailureClass;
+import io.biplane.scenario.expect.Check;
+import io.biplane.scenario.expect.LoadMetric;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.verdict.Finding;
 
 import java.util.ArrayList;

@@ -1,14 +1,12 @@
 /**
  * What led to something in a run: the causal cone below it, as a picture of space and time.
  *
- * <p>Entry types, in the order they are used: {@link io.biplane.runner.cone.CauseLog}
- * listens to a run and keeps for each message, timer and step the number of what led to it;
- * {@link io.biplane.runner.cone.Violations} and
- * {@link io.biplane.runner.cone.Questions} choose a
- * {@link io.biplane.runner.cone.Cone}; its
- * {@link io.biplane.runner.cone.ConeReader} listens to the same run once more and gives a
- * {@link io.biplane.runner.cone.SpaceTime}, which package {@code cone} of the reports
- * draws.
+ * <p>Entry types, in the order they are used: {@link io.biplane.runner.cone.CauseLog} listens to a
+ * run and keeps for each message, timer and step the number of what led to it;
+ * {@link io.biplane.runner.cone.Violations} and {@link io.biplane.runner.cone.Questions} choose a
+ * {@link io.biplane.runner.cone.Cone}; its {@link io.biplane.runner.cone.ConeReader} listens to the
+ * same run once more and gives a {@link io.biplane.runner.cone.SpaceTime}, which package
+ * {@code cone} of the reports draws.
  *
  * <p>Invariants: only looks, on the simulation's thread. Both runs have the same numbers. Each
  * message in a picture is led to by an earlier one in it, or says what else it was or that it is

@@ -1,5 +1,6 @@
 package io.biplane.runner.driven;
 
+import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
@@ -7,7 +8,6 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.api.StepOutcome;
 
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.biplane.runner.driven;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.ReplayDiverged;
-import io.biplane.scenario.model.Variant;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.scenario.model.Variant;
 
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,5 +1,6 @@
 package io.biplane.runner.expect;
 
+import io.biplane.runner.api.Measure;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Arrivals;
@@ -7,7 +8,6 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.runner.api.Measure;
 
 import java.util.ArrayList;
 import java.util.List;

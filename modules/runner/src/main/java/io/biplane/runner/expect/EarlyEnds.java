@@ -1,15 +1,15 @@
 package io.biplane.runner.expect;
 
 import io.biplane.kvserver.replica.Replica;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
+import io.biplane.runner.sweep.FailureClass;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.client.SetUpFailed;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.ScenarioEngine.RunCrashed;
-import io.biplane.runner.sweep.FailureClass;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.biplane.runner.expect;
 
+import io.biplane.runner.api.Measure;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.runner.api.Measure;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

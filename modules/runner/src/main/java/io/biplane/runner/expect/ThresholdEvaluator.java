@@ -1,5 +1,8 @@
 package io.biplane.runner.expect;
 
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.ThresholdResult;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
@@ -14,9 +17,6 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.Measure;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.api.ThresholdResult;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

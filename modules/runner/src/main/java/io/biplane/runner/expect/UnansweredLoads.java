@@ -1,5 +1,7 @@
 package io.biplane.runner.expect;
 
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.ThresholdResult;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.ClusterSpec;
@@ -7,8 +9,6 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.ThresholdResult;
 
 import java.util.ArrayList;
 import java.util.List;

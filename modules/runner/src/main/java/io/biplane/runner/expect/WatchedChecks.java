@@ -1,10 +1,10 @@
 package io.biplane.runner.expect;
 
 import io.biplane.kvserver.invariant.SimulationInvariants;
+import io.biplane.runner.budget.Convergence;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.budget.Convergence;
 import io.biplane.testbed.verdict.Finding;
 
 import java.util.ArrayList;

@@ -1,10 +1,5 @@
 package io.biplane.runner.fingerprint;
 
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.Overrides;
-import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.storage.file.FileTrees;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunObserver;
@@ -13,6 +8,11 @@ import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.storage.file.FileTrees;
+import io.biplane.testbed.result.Outcome;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package io.biplane.runner.fingerprint;
 
-import io.biplane.scenario.language.InvalidScenario;
-import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.ScenarioFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

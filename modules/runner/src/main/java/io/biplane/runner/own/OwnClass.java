@@ -1,5 +1,6 @@
 package io.biplane.runner.own;
 
+import io.biplane.runner.api.CheckResult;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
@@ -10,7 +11,6 @@ import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecker;
 import io.biplane.testbed.workload.Workload;

@@ -1,9 +1,9 @@
 package io.biplane.runner.own;
 
+import io.biplane.runner.api.CheckResult;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
 
 import java.util.List;
 import java.util.Optional;

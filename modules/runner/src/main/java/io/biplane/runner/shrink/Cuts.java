@@ -1,6 +1,7 @@
 package io.biplane.runner.shrink;
 
 import io.biplane.base.random.DrawOverride;
+import io.biplane.runner.shrink.Size.Operation;
 import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.ClusterKeys;
@@ -17,7 +18,6 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.VerbFacts;
-import io.biplane.runner.shrink.Size.Operation;
 
 import java.util.ArrayList;
 import java.util.Comparator;

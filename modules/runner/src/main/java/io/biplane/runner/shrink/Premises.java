@@ -1,10 +1,10 @@
 package io.biplane.runner.shrink;
 
+import io.biplane.runner.api.CheckResult;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
-import io.biplane.runner.api.CheckResult;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,5 +1,7 @@
 package io.biplane.runner.shrink;
 
+import io.biplane.runner.Translation;
+import io.biplane.runner.own.OwnClass;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
@@ -7,8 +9,6 @@ import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.client.LoadConfig;
-import io.biplane.runner.Translation;
-import io.biplane.runner.own.OwnClass;
 
 import java.math.BigInteger;
 import java.util.ArrayList;

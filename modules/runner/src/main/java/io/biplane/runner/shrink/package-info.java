@@ -9,8 +9,7 @@
  * <p>Pure; what still fails is asked of whoever runs it: {@code biplane shrink} for files, the
  * JUnit extension for tests.
  *
- * <p>Left out: what two failures have in common, see
- * {@link io.biplane.runner.sweep.FailureClass}.
+ * <p>Left out: what two failures have in common, see {@link io.biplane.runner.sweep.FailureClass}.
  *
  * <p>Decisions: docs/decisions/0250.
  */

@@ -3,6 +3,7 @@ package io.biplane.runner.step;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
@@ -19,7 +20,6 @@ import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
-import io.biplane.runner.api.StepOutcome;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

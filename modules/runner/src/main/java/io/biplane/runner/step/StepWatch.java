@@ -1,8 +1,8 @@
 package io.biplane.runner.step;
 
+import io.biplane.runner.api.RunObserver;
 import io.biplane.testbed.observe.MessageRecorder;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.api.RunObserver;
 
 /**
  * Tells of the timeline's steps: first the recorder of messages, which may begin with one, then the

@@ -1,11 +1,10 @@
 /**
  * What the steps of a timeline come to: whether each happened as it is written, and if not, why.
  *
- * <p>{@link io.biplane.runner.step.StepEffects} says beforehand to which nodes a verb would
- * do nothing, {@link io.biplane.runner.step.HandOvers} afterwards whether a lease or
- * leadership arrived. What came of a step is a {@link io.biplane.runner.api.StepOutcome},
- * one or more a step. {@link io.biplane.runner.step.StepWatch} tells of steps as they
- * happen.
+ * <p>{@link io.biplane.runner.step.StepEffects} says beforehand to which nodes a verb would do
+ * nothing, {@link io.biplane.runner.step.HandOvers} afterwards whether a lease or leadership
+ * arrived. What came of a step is a {@link io.biplane.runner.api.StepOutcome}, one or more a step.
+ * {@link io.biplane.runner.step.StepWatch} tells of steps as they happen.
  *
  * <p>Left out: when steps fire and who carries them out (package {@code runner}), and what a step
  * demands of itself (a refusal, rows), which are checks.

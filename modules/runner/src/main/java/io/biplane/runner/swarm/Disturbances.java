@@ -1,12 +1,12 @@
 package io.biplane.runner.swarm;
 
+import io.biplane.runner.api.VariantResult.AfterFaults;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.runner.api.VariantResult.AfterFaults;
 
 import java.util.Comparator;
 import java.util.List;

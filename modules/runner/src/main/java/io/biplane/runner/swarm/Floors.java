@@ -1,13 +1,13 @@
 package io.biplane.runner.swarm;
 
-import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.canary.Planting;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Share;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.ArrayList;
 import java.util.Collections;

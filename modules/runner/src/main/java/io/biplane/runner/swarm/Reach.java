@@ -1,14 +1,14 @@
 package io.biplane.runner.swarm;
 
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.api.VariantResult.AfterFaults;
+import io.biplane.runner.expect.UnmetOverrides;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
-import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.VariantResult;
-import io.biplane.runner.api.VariantResult.AfterFaults;
-import io.biplane.runner.expect.UnmetOverrides;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,14 +1,14 @@
 package io.biplane.runner.swarm;
 
 import io.biplane.base.buggify.BuggifyPoint;
-import io.biplane.scenario.expect.Coverage;
-import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Share;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
 import java.util.Arrays;

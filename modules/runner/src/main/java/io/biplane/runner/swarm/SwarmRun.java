@@ -1,9 +1,5 @@
 package io.biplane.runner.swarm;
 
-import io.biplane.scenario.model.Lineage;
-import io.biplane.scenario.model.Variant;
-import io.biplane.scenario.timeline.TimelineStep;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunResult;
@@ -11,6 +7,10 @@ import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.scenario.model.Lineage;
+import io.biplane.scenario.model.Variant;
+import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.List;
 import java.util.Optional;

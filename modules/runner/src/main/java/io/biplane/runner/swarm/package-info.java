@@ -1,8 +1,8 @@
 /**
  * What many seeds with faults of their own came to: {@code biplane swarm}.
  *
- * <p>Entry type: {@link io.biplane.runner.swarm.Swarm}. A run that held is worth something
- * only when something happened in it: {@link io.biplane.runner.swarm.Reach} says what, a
+ * <p>Entry type: {@link io.biplane.runner.swarm.Swarm}. A run that held is worth something only
+ * when something happened in it: {@link io.biplane.runner.swarm.Reach} says what, a
  * {@link io.biplane.runner.swarm.SwarmRun} has one of four verdicts, and
  * {@link io.biplane.runner.swarm.Floors} says when the whole has tried enough.
  *

@@ -1,14 +1,14 @@
 package io.biplane.runner.sweep;
 
-import io.biplane.scenario.expect.Bound;
-import io.biplane.scenario.expect.LoadMetric;
-import io.biplane.scenario.expect.Metric;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.WorkloadFailed;
+import io.biplane.scenario.expect.Bound;
+import io.biplane.scenario.expect.LoadMetric;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.Arrays;
 import java.util.Comparator;

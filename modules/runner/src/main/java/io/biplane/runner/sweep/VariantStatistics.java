@@ -1,11 +1,11 @@
 package io.biplane.runner.sweep;
 
-import io.biplane.scenario.expect.Bound;
-import io.biplane.scenario.expect.Metric;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.ThresholdResult;
+import io.biplane.scenario.expect.Bound;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.testbed.result.Outcome;
 
 import java.util.ArrayList;
 import java.util.Collection;

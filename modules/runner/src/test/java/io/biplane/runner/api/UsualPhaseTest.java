@@ -2,8 +2,8 @@ package io.biplane.runner.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.testbed.result.Phase;
 import io.biplane.runner.api.VariantResult.Traffic;
+import io.biplane.testbed.result.Phase;
 
 import org.junit.jupiter.api.Test;
 

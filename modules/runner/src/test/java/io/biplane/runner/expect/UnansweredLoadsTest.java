@@ -2,6 +2,8 @@ package io.biplane.runner.expect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.ThresholdResult;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Bound.Comparison;
 import io.biplane.scenario.expect.LoadMetric;
@@ -14,8 +16,6 @@ import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Samples.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.ThresholdResult;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,10 +3,10 @@ package io.biplane.runner.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.runner.shrink.Size.Operation;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.runner.shrink.Size.Operation;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Workload;
 

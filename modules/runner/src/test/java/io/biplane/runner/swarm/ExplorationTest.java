@@ -2,6 +2,11 @@ package io.biplane.runner.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.BiplaneEngine;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.RunResult;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -9,11 +14,6 @@ import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.result.ChangesSeen;
-import io.biplane.runner.BiplaneEngine;
-import io.biplane.runner.api.RunHeader;
-import io.biplane.runner.api.RunObserver;
-import io.biplane.runner.api.RunRequest;
-import io.biplane.runner.api.RunResult;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

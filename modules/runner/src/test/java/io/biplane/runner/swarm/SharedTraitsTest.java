@@ -2,11 +2,11 @@ package io.biplane.runner.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Share;
+import io.biplane.scenario.model.Lineage;
+import io.biplane.testbed.result.ChangesSeen;
 
 import org.junit.jupiter.api.Test;
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.result.Outcome;
-import io.biplane.runner.api.CheckResult;
-import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 
 import org.junit.jupiter.api.Test;
 

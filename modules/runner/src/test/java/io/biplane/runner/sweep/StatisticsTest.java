@@ -3,13 +3,13 @@ package io.biplane.runner.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.biplane.scenario.expect.Metric;
-import io.biplane.scenario.source.SourcePosition;
-import io.biplane.testbed.result.Outcome;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.Measure.Good;
 import io.biplane.runner.sweep.MeasureDistribution.Point;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.testbed.result.Outcome;
 
 import org.junit.jupiter.api.Test;
 

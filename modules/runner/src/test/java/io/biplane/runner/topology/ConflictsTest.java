@@ -2,10 +2,10 @@ package io.biplane.runner.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.runner.BiplaneEngine;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.source.Note;
-import io.biplane.runner.BiplaneEngine;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

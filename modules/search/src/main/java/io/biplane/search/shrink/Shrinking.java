@@ -1,0 +1,156 @@
+package io.biplane.search.shrink;
+
+import io.biplane.runner.api.ShellWord;
+import io.biplane.runner.shrink.Size;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.ExitCode;
+import io.biplane.search.shrink.Judge.Judged;
+import io.biplane.search.threads.VariantThreads;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Shrinks one failing run from its first run to the file that is left, and tells how it goes. */
+public final class Shrinking {
+    /** How often the result is run again before it is told. */
+    private static final int CONFIRMATIONS = 2;
+
+    private final CliEnvironment environment;
+    private final Judge judge;
+    private final Result result;
+
+    /**
+     * What it may take.
+     *
+     * @param budgetNanos real time until the smallest so far is taken
+     * @param jobs scenarios tried at the same time
+     */
+    public record Means(long budgetNanos, int jobs) {}
+
+    public Shrinking(CliEnvironment environment, Judge judge, Result result) {
+        this.environment = environment;
+        this.judge = judge;
+        this.result = result;
+    }
+
+    public ExitCode run(Failing failing, Optional<String> variant, Means means)
+            throws InvalidScenario, IOException {
+        long startedAt = environment.nanos().getAsLong();
+        say("looking for the failure of " + failing.file().file() + " with seed "
+                + failing.file().seed());
+        Baseline baseline =
+                Baseline.of(failing, variant, judge, environment.interruption()::isRequested);
+        say(baseline.what() + ": " + baseline.size());
+        try (VariantThreads threads = VariantThreads.of(means.jobs())) {
+            Trials trials = new Trials(
+                    judge,
+                    baseline,
+                    threads.executor(),
+                    () -> environment.interruption().isRequested()
+                            || environment.nanos().getAsLong() - startedAt > means.budgetNanos());
+            Smallest smallest =
+                    Smallest.of(judge, baseline, trials, file -> progress(file, trials, startedAt));
+            say(String.format(
+                    Locale.ROOT,
+                    "%d tried in %.1f s%s",
+                    trials.count(),
+                    (environment.nanos().getAsLong() - startedAt) / 1e9,
+                    trials.isOver() ? "; more might go with a larger --budget" : ""));
+            return tell(smallest, trials);
+        }
+    }
+
+    private void say(String text) {
+        environment.err().print("biplane: " + text + "\n");
+        environment.err().flush();
+    }
+
+    private void progress(Tree file, Trials trials, long startedAt) {
+        environment
+                .err()
+                .print(String.format(
+                        Locale.ROOT,
+                        "%6.1fs  %4d tried  %s%n",
+                        (environment.nanos().getAsLong() - startedAt) / 1e9,
+                        trials.count(),
+                        Size.of(judge.read(TreeWriter.write(file)).orElseThrow())));
+        environment.err().flush();
+    }
+
+    private ExitCode tell(Smallest smallest, Trials trials) throws IOException {
+        boolean isInterrupted = environment.interruption().isRequested();
+        Baseline baseline = smallest.baseline();
+        String text = smallest.text();
+        String title = baseline.failure() + " with " + smallest.size() + "; was " + baseline.size();
+        String replay = "biplane replay " + ShellWord.of(result.path()) + " --seed "
+                + baseline.scenario().seed();
+        // Written first: whatever happens from here on, the file is there.
+        result.write(title, List.of("replay: " + replay, ""), text, environment.out());
+        if (!isInterrupted) {
+            say("making its run again, to tell it and to confirm it in a new process");
+        }
+        List<String> told =
+                isInterrupted ? List.of("interrupted before it was told") : smallest.story();
+        List<String> head = new ArrayList<>(List.of("replay: " + replay, ""));
+        head.addAll(told);
+        result.write(title, head, text, environment.out());
+        writeOthers(trials.others());
+        environment.out().print(title + "\n");
+        told.forEach(line -> environment.out().print("  " + line + "\n"));
+        ExitCode confirmed = isInterrupted ? ExitCode.INTERRUPTED : confirm(text);
+        environment.out().print("written  " + result.path() + "\nreplay   " + replay + "\n");
+        environment.out().flush();
+        if (environment.interruption().isRequested()) {
+            return ExitCode.INTERRUPTED;
+        }
+        return confirmed;
+    }
+
+    private void writeOthers(Map<FailureClass, String> others) throws IOException {
+        int number = 0;
+        for (Map.Entry<FailureClass, String> other : others.entrySet()) {
+            number++;
+            Result beside = result.beside(number);
+            beside.write(
+                    other.getKey() + ", met on the way",
+                    List.of("shrink: biplane shrink " + beside.path(), ""),
+                    other.getValue(),
+                    environment.out());
+            say("met on the way, and set aside in " + beside.path() + ": " + other.getKey());
+        }
+    }
+
+    /** Whether a process that knows nothing of this one sees the same run, again and again. */
+    private ExitCode confirm(String text) throws IOException {
+        BooleanSupplier interrupted = environment.interruption()::isRequested;
+        Optional<Judged> own = judge.run(text, interrupted);
+        if (own.isEmpty()) {
+            return ExitCode.DIVERGED;
+        }
+        String mark = FreshRun.mark(own.get().run());
+        List<String> fresh =
+                FreshRun.of(result.path(), judge.buildId(), CONFIRMATIONS, interrupted);
+        if (interrupted.getAsBoolean()) {
+            return ExitCode.INTERRUPTED;
+        }
+        if (!fresh.stream().allMatch(mark::equals)) {
+            say("a new process sees another run of " + result.path() + ": " + fresh + ", and not "
+                    + mark);
+            return ExitCode.DIVERGED;
+        }
+        if (fresh.size() < CONFIRMATIONS) {
+            say("the process that was to confirm " + result.path() + " has died; replay it");
+            return ExitCode.INCONCLUSIVE;
+        }
+        return ExitCode.OK;
+    }
+}
