@@ -67,6 +67,10 @@
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.3</nullaway.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <!-- The compiler creates this folder. Under this name it marks classes that were not linted; see profile "relint". -->
+    <compiler.generated>${project.build.directory}/unlinted</compiler.generated>
     <!-- Chronicle Map defines classes at run time and compiles some with the JDK's own javac. -->
     <jvm.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</jvm.opens>
     <!-- Which tests run when: docs/decisions/0335. -->
@@ -129,6 +133,10 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version><scope>provided</scope></dependency>
+  </dependencies>
+
   <build>
     <pluginManagement>
       <plugins>
@@ -140,6 +148,7 @@
             <failOnWarning>${warnings.fail}</failOnWarning>
             <fork>false</fork>
             <proc>none</proc>
+            <generatedSourcesDirectory>${compiler.generated}</generatedSourcesDirectory>
             <compilerArgs>
               <!-- Text joined by a call site of its own costs a millisecond at its first use (docs/start-up.md). -->
               <arg>-XDstringConcat=inline</arg>
@@ -229,60 +238,92 @@
       <activation><jdk>17</jdk><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
       <properties><tests.pages>-XX:+UseTransparentHugePages</tests.pages></properties>
     </profile>
-    <!-- For whoever only wants what he may depend on: tests are neither compiled nor run. -->
+    <!-- The format check, Error Prone and NullAway. -Dlint.skip turns them off. -->
     <profile>
-      <id>quick</id>
+      <id>lint</id>
+      <activation><property><name>!lint.skip</name></property></activation>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <skipTests>true</skipTests>
+        <compiler.generated>${project.build.directory}/generated-sources/annotations</compiler.generated>
+        <!-- All errors, and the three warnings that have found bugs here. -->
+        <lint.errorprone>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -Xep:InvalidLink:ERROR -Xep:RedundantControlFlow:ERROR -Xep:ModifiedButNotUsed:ERROR</lint.errorprone>
+        <!-- Nullness is checked in @NullMarked packages and classes, and not in tests. -->
+        <lint.main>${lint.errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</lint.main>
+        <lint.tests>${lint.errorprone} -Xep:NullAway:OFF</lint.tests>
       </properties>
-    </profile>
-    <profile>
-      <id>thorough</id>
-      <properties><surefire.excludedGroups>nightly</surefire.excludedGroups></properties>
-      <!-- Error Prone takes longer than the compiler itself, the format half as long (docs/decisions/0359, 0400). -->
       <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                </compilerArgs>
+                <compilerArgument>${lint.main}</compilerArgument>
+                <testCompilerArgument>${lint.tests}</testCompilerArgument>
+                <annotationProcessorPaths>
+                  <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                  <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
             <executions>
-              <execution><id>format-check</id><phase>verify</phase><goals><goal>check</goal></goals></execution>
+              <execution><id>format-check</id><phase>process-sources</phase><goals><goal>check</goal></goals></execution>
             </executions>
           </plugin>
-          <!-- Other arguments alone make the compiler do nothing again. -->
+        </plugins>
+      </build>
+    </profile>
+    <!-- The compiler would take classes from a build without linters, such as the launcher's, to be up to date. -->
+    <profile>
+      <id>relint</id>
+      <activation>
+        <property><name>!lint.skip</name></property>
+        <file><exists>${basedir}/target/unlinted</exists></file>
+      </activation>
+      <build>
+        <plugins>
           <plugin>
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <id>compile-anew</id><phase>initialize</phase><goals><goal>clean</goal></goals>
+                <id>remove-unlinted</id><phase>initialize</phase><goals><goal>clean</goal></goals>
                 <configuration>
                   <excludeDefaultDirectories>true</excludeDefaultDirectories>
                   <filesets>
                     <fileset>
                       <directory>${project.build.directory}</directory>
-                      <includes><include>classes/**</include><include>test-classes/**</include><include>maven-status/**</include></includes>
+                      <includes><include>unlinted/**</include><include>classes/**</include><include>test-classes/**</include><include>maven-status/**</include></includes>
                     </fileset>
                   </filesets>
                 </configuration>
               </execution>
             </executions>
           </plugin>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <!-- Of the warnings, those that found something (docs/decisions/0135). -->
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -Xep:InvalidLink:ERROR -Xep:RedundantControlFlow:ERROR -Xep:ModifiedButNotUsed:ERROR</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Builds the artifacts only: no linters, and tests are neither compiled nor run. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <skipTests>true</skipTests>
+        <spotless.check.skip>true</spotless.check.skip>
+        <lint.main>-XDlint=off</lint.main>
+        <lint.tests>-XDlint=off</lint.tests>
+        <compiler.generated>${project.build.directory}/unlinted</compiler.generated>
+      </properties>
+    </profile>
+    <profile>
+      <id>thorough</id>
+      <properties><surefire.excludedGroups>nightly</surefire.excludedGroups></properties>
     </profile>
     <profile>
       <id>nightly</id>

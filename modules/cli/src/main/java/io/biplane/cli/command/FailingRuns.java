@@ -8,12 +8,15 @@ import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.shrink.Failing;
 import io.biplane.search.store.RunDirectory;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Finds the failing run that the arguments of {@code shrink} or {@code blame} name. */
+@NullMarked
 final class FailingRuns {
     private FailingRuns() {}
 
