@@ -82,7 +82,7 @@ public final class BatchEvaluator {
         boolean chosenHere = batch.readAt().isZero();
         Timestamp at = chosenHere ? now : batch.readAt();
         Timestamp uncertainTo = chosenHere ? now : batch.uncertainTo();
-        Pass pass = new Pass(engine, at, uncertainTo);
+        Pass pass = new Pass(engine, at, uncertainTo, at);
         Optional<BatchReply> failure = run(batch, pass, now);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
@@ -106,8 +106,8 @@ public final class BatchEvaluator {
         }
         boolean readsAtWrite = batch.readAt().isZero();
         Pass pass = readsAtWrite
-                ? new Pass(engine, writeAt, writeAt)
-                : new Pass(engine, batch.readAt(), batch.uncertainTo());
+                ? new Pass(engine, writeAt, writeAt, Timestamp.MAX)
+                : new Pass(engine, batch.readAt(), batch.uncertainTo(), Timestamp.MAX);
         Optional<BatchReply> failure = run(batch, pass, now);
         note(pass, readsAtWrite ? writeAt : batch.readAt(), writeAt);
         if (failure.isPresent()) {

@@ -28,6 +28,8 @@ final class Pass {
     private final Engine engine;
     private final Timestamp readAt;
     private final Timestamp uncertainTo;
+    /** A refresh fails on versions up to here: the read time, or any time if the batch writes. */
+    private final Timestamp refreshTo;
 
     /** The batch's own writes; empty for a delete. Later requests of the batch see them. */
     private final TreeMap<Key, Optional<byte[]>> written = new TreeMap<>();
@@ -36,10 +38,11 @@ final class Pass {
     private final List<Span> seen = new ArrayList<>();
     private final List<Span> checked = new ArrayList<>();
 
-    Pass(Engine engine, Timestamp readAt, Timestamp uncertainTo) {
+    Pass(Engine engine, Timestamp readAt, Timestamp uncertainTo, Timestamp refreshTo) {
         this.engine = engine;
         this.readAt = readAt;
         this.uncertainTo = uncertainTo;
+        this.refreshTo = refreshTo;
     }
 
     List<KvResponse> responses() {
@@ -158,7 +161,7 @@ final class Pass {
     }
 
     private Optional<BatchReply> refresh(KvRequest.Refresh refresh) {
-        Optional<Key> changed = engine.firstChanged(refresh.span(), refresh.since(), Timestamp.MAX);
+        Optional<Key> changed = engine.firstChanged(refresh.span(), refresh.since(), refreshTo);
         if (changed.isPresent()) {
             Timestamp at = engine.newestTimestamp(changed.get()).orElse(Timestamp.ZERO);
             return Optional.of(new BatchReply.RefreshFailed(changed.get(), at));

@@ -70,6 +70,25 @@ class UncertaintyTest {
                 .contains("40001", "ReadWithinUncertaintyIntervalError");
     }
 
+    /** The refresh covers the time up to the row in doubt; the later write is not seen. */
+    @Test
+    void when_aRowThatWasReadChangesAfterTheNewReadTimestamp_then_theRefreshSucceeds() {
+        run(reader, "SELECT v FROM t WHERE k = 1");
+        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        run(writer, "UPDATE t SET v = 7 WHERE k = 1");
+        assertThat(run(reader, "SELECT v FROM t WHERE k = 2")).isEqualTo("[[7]]");
+        run(reader, "COMMIT");
+    }
+
+    @Test
+    void when_suchATransactionWrites_then_itsCommitStillFindsTheLaterChange() {
+        run(reader, "SELECT v FROM t WHERE k = 1");
+        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        run(writer, "UPDATE t SET v = 7 WHERE k = 1");
+        run(reader, "UPDATE t SET v = v + 1 WHERE k = 2");
+        assertThat(refusal("COMMIT")).contains("40001");
+    }
+
     @Test
     void when_aRowHasComeIntoASpanThatWasRead_then_theTransactionHasToStartAgain() {
         run(reader, "SELECT v FROM t WHERE k < 2");
