@@ -73,19 +73,19 @@
     <compiler.generated>${project.build.directory}/unlinted</compiler.generated>
     <!-- Chronicle Map defines classes at run time and compiles some with the JDK's own javac. -->
     <jvm.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</jvm.opens>
-    <!-- Which tests run when: docs/decisions/0335. -->
+    <!-- Which tests run when. -->
     <surefire.excludedGroups>slow,nightly</surefire.excludedGroups>
     <surefire.groups/>
     <skipTests>false</skipTests>
     <tests.parallel>true</tests.parallel>
-    <!-- Most classes of tests are over before the second compiler has earned its time (docs/decisions/0106). -->
+    <!-- Most classes of tests are over before the second compiler has earned its time. -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <tests.compilers.both>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</tests.compilers.both>
     <!-- Room from the beginning: a heap, or a space of classes, that has to grow is collected in full each time. -->
     <tests.memory>-Xms1g -Xmx3g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</tests.memory>
     <!-- Set by the profile "large-pages". -->
     <tests.pages/>
-    <!-- The compiler's warnings end the build (docs/decisions/0135). -->
+    <!-- The compiler's warnings end the build. -->
     <warnings.fail>true</warnings.fail>
     <!-- Set by the profile "coverage". -->
     <coverage.agent/>
@@ -232,7 +232,7 @@
   </build>
 
   <profiles>
-    <!-- A simulation waits for memory (docs/decisions/0313). Later Javas warn where large pages are off. -->
+    <!-- A simulation waits for memory. Later Javas warn where large pages are off. -->
     <profile>
       <id>large-pages</id>
       <activation><jdk>17</jdk><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>

@@ -22,7 +22,7 @@
 
   <profiles>
     <profile>
-      <!-- An ordinary build has one seed of each test (docs/decisions/0427). Either profile below ends this one. -->
+      <!-- An ordinary build has one seed of each test. Either profile below ends this one. -->
       <id>one-seed</id>
       <activation><activeByDefault>true</activeByDefault></activation>
       <build>
@@ -36,7 +36,7 @@
     </profile>
     <profile><id>thorough</id></profile>
     <profile>
-      <!-- More seeds than an ordinary build has are enough for both compilers (docs/decisions/0106). -->
+      <!-- More seeds than an ordinary build has are enough for both compilers. -->
       <id>many-seeds</id>
       <activation><property><name>biplane.seeds</name></property></activation>
       <properties><tests.compilers>${tests.compilers.both}</tests.compilers></properties>

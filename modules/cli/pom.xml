@@ -25,7 +25,7 @@
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <!-- Reads junit.xml as build servers' reports do (docs/decisions/0325). -->
+    <!-- Reads junit.xml as build servers' reports do. -->
     <dependency><groupId>org.apache.maven.surefire</groupId><artifactId>surefire-report-parser</artifactId><version>3.6.0</version><scope>test</scope></dependency>
   </dependencies>
 

@@ -26,7 +26,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Three versions of JUnit, each with its console launcher, for ConsoleLauncherTest (docs/decisions/0275). -->
+        <!-- Three versions of JUnit, each with its console launcher, for ConsoleLauncherTest. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -7,7 +7,5 @@
  * more.
  *
  * <p>Left out: what needs a whole scenario file; see the folder {@code scenarios}.
- *
- * <p>Decisions: docs/decisions/0271.
  */
 package io.biplane.simulations;

@@ -120,8 +120,7 @@ class ActingSettingsTest {
 
                 All settings of the modelled system are known: they can be set, overridden and shown, and wrong values are refused. The simulation acts
                 on those in the first table; each is declared by the class that works by it, and its effect is seen in the test beside it. `lint` and
-                `run` note any other that a scenario sets. This page is generated (`-Dgolden.rewrite=true`). Decision:
-                `docs/decisions/0173-settings-as-typed-handles.md`.
+                `run` note any other that a scenario sets. This page is generated (`-Dgolden.rewrite=true`).
 
                 | setting | type | default | scope | acts in | seen in |
                 | --- | --- | --- | --- | --- | --- |

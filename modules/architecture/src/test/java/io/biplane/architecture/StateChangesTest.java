@@ -223,7 +223,6 @@ class StateChangesTest {
 
                 What a run tells of itself: a line each in `events.jsonl` and in a node's log (`network.log` for faults of links), `event(kind)` in a scenario, and a word of `sometimes` where there is one. Kind
                 and fields are part of the digest: what changes here changes digests, and CHANGELOG says why. This page is generated (`-Dgolden.rewrite=true`).
-                Decision: `docs/decisions/0123-state-changes-are-types.md`.
 
                 A line of `events.jsonl` has `time`, `cluster` where there are several, `host`, `event`, which is the kind, and the kind's fields. `time` is in nanoseconds since
                 the run's zero, as in `history.jsonl`. Zero is when the set-up is over, which is not known while its lines are written: they count from minus one day

@@ -99,7 +99,7 @@ class WireMessagesTest {
                 when they are looked at (`SimulationBuilder.wireCheck`); the digest of a run is the same with and without.
 
                 A type number belongs to one message for ever. New fields go to the end, where older builds skip them; any other change takes the next format
-                version, which older builds refuse. This page is generated (`-Dgolden.rewrite=true`). Decision: `docs/decisions/0150-words-are-bytes.md`.
+                version, which older builds refuse. This page is generated (`-Dgolden.rewrite=true`).
 
                 | type | message | format | fields |
                 | ---: | --- | ---: | --- |

@@ -30,7 +30,7 @@ public final class Main {
         long beganAtMillis = System.currentTimeMillis();
         WarmUp warmUp = WarmUp.begin(arguments);
         // The user's locale changes nothing: numbers are printed one way, and Chronicle Map writes
-        // Java whose names a Turkish locale spells otherwise (docs/decisions/0008).
+        // Java whose names a Turkish locale spells otherwise.
         Locale.setDefault(Locale.ROOT);
         Interruption interruption = new Interruption();
         CliEnvironment environment = environment(

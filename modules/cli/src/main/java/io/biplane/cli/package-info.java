@@ -12,7 +12,5 @@
  * <p>Left out: everything that happens in virtual time. Invariants: results go to standard output,
  * all else to standard error; every way to end has a code in
  * {@link io.biplane.search.process.ExitCode}. Source: docs/reference/conventions.md §2.
- *
- * <p>Decisions: docs/decisions/0008, docs/decisions/0148.
  */
 package io.biplane.cli;

@@ -104,7 +104,7 @@ final class FailoverTest {
         assertThat(session.out()).contains("disk stall: Some ranges needed a second election");
     }
 
-    /** With this seed a range needed a second election before docs/decisions/0387. */
+    /** With this seed a range is prone to need a second election. */
     @Test
     @Tag("slow")
     void a_zone_is_lost_with_one_election() {

@@ -62,7 +62,7 @@ public final class BiplaneExtension
                     .flatMap(contexts -> contexts);
         }
         // The search comes first, so that a seed has the same number when it is found and when it
-        // is kept (docs/decisions/0318). What it finds is known when it is over, and asked for
+        // is kept. What it finds is known when it is over, and asked for
         // then.
         return Stream.of(
                         Stream.of(new SearchInvocation(search)),

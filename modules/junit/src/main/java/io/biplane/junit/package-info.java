@@ -26,7 +26,5 @@
  * files: {@code 250ms}, {@code 10s}, {@code 2m}.
  *
  * <p>Left out: real time, real networks, and how anything is simulated.
- *
- * <p>Decisions: docs/decisions/0271, docs/decisions/0275, docs/decisions/0318.
  */
 package io.biplane.junit;

@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Says of a step what has become of the processes that it has started (docs/decisions/0440). */
+/** Says of a step what has become of the processes that it has started. */
 final class StartJudge {
     private final World world;
     private final Waiting waiting;

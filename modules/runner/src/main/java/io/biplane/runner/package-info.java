@@ -12,9 +12,5 @@
  * happens on the calling thread, in virtual time; wall-clock time is not read here.
  *
  * <p>Left out: showing results (packages {@code console}, {@code report}).
- *
- * <p>Decisions: docs/decisions/0007, docs/decisions/0056, docs/decisions/0073, docs/decisions/0277.
- *
- * <p>What becomes of a cluster that never gets ready: docs/decisions/0145.
  */
 package io.biplane.runner;

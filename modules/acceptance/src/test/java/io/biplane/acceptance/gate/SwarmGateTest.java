@@ -38,7 +38,7 @@ class SwarmGateTest {
     void the_scenarios_that_look_for_bugs_find_none() {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-        // In this process, which compiles the simulator anyway (docs/decisions/0427).
+        // In this process, which compiles the simulator anyway.
         int code = BiplaneCommand.execute(
                 environment(new PrintStream(printed, true, StandardCharsets.UTF_8)),
                 "swarm",

@@ -19,6 +19,5 @@
  *
  * <p>Source: FoundationDB's {@code BUGGIFY}, {@code flow/include/flow/Buggify.h}; Zhou et al.,
  * "FoundationDB: A Distributed Unbundled Transactional Key Value Store", SIGMOD 2021, section 4.
- * Decision: {@code docs/decisions/0297-buggify-points.md}.
  */
 package io.biplane.base.buggify;

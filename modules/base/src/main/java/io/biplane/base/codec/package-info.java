@@ -22,7 +22,5 @@
  * <p>Thread and time: one use, one owner; no time.
  *
  * <p>Sources: variable-length numbers and zigzag are those of Protocol Buffers' encoding.
- *
- * <p>Decisions: docs/decisions/0158.
  */
 package io.biplane.base.codec;

@@ -14,7 +14,5 @@
  * (docs/scenario-mutations.md).
  *
  * <p>Thread and time: a thread a bug; budgets are processor time of its process.
- *
- * <p>Decisions: docs/decisions/0284, docs/decisions/0314.
  */
 package io.biplane.bench.mutants;

@@ -3,6 +3,6 @@
  *
  * <p>Entry type: {@link io.biplane.bench.tests.TestsBench}.
  *
- * <p>Figures: docs/benchmarks.md. Decisions: docs/decisions/0290.
+ * <p>Figures: docs/benchmarks.md.
  */
 package io.biplane.bench.tests;

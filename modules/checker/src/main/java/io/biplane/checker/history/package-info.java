@@ -20,7 +20,5 @@
  * {@link io.biplane.checker.history.Visible}.
  *
  * <p>Pure: no thread, no clock. Left out: any judgement.
- *
- * <p>Decisions: docs/decisions/0102.
  */
 package io.biplane.checker.history;

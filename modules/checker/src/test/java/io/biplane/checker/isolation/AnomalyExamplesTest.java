@@ -34,7 +34,7 @@ class AnomalyExamplesTest {
         judge(example);
     }
 
-    /** The budget buys the shortest cycle, never the verdict: decision 0087. */
+    /** The budget buys the shortest cycle, never the verdict. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("examples")
     void without_any_budget_the_verdict_is_the_same(Example example) throws Exception {

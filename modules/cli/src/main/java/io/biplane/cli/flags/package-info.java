@@ -11,7 +11,5 @@
  * default.
  *
  * <p>Left out: the flags of one command, which stand in its class.
- *
- * <p>Decisions: docs/decisions/0058, docs/decisions/0059.
  */
 package io.biplane.cli.flags;

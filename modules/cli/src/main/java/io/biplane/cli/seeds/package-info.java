@@ -8,7 +8,5 @@
  *
  * <p>Wall-clock time is shown, and stands in no file but {@code biplane.log}. Left out: the
  * statistics (package {@code runner.sweep}), files and pictures (package {@code report.sweep}).
- *
- * <p>Decisions: docs/decisions/0137.
  */
 package io.biplane.cli.seeds;

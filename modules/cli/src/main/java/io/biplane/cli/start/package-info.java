@@ -12,7 +12,6 @@
  *
  * <p>Left out: daemons that stay between two commands.
  *
- * <p>Decisions: docs/decisions/0079, docs/decisions/0121, docs/decisions/0122, docs/decisions/0259.
- * Figures: docs/start-up.md.
+ * <p>Figures: docs/start-up.md.
  */
 package io.biplane.cli.start;

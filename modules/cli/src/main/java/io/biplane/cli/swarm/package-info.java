@@ -14,7 +14,5 @@
  * <p>Thread and time: workers are threads, budgets are wall-clock time. Left out: the draw (package
  * {@code scenario.language}), verdicts and floors (package {@code runner.swarm}), pages (package
  * {@code report.swarm}).
- *
- * <p>Decisions: docs/decisions/0246, docs/decisions/0282.
  */
 package io.biplane.cli.swarm;

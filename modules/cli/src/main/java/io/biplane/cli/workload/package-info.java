@@ -9,6 +9,6 @@
  * <p>Thread and time: the command's thread, real time.
  *
  * <p>Sources: {@code cockroach workload init}; pgbench's own initialization (PostgreSQL 15,
- * pgbench.c). Decision: docs/decisions/0154.
+ * pgbench.c).
  */
 package io.biplane.cli.workload;

@@ -162,7 +162,7 @@ final class SummaryOracle {
         }
     }
 
-    /** Where the warm-up of a bound may end, that of all loads last: docs/decisions/0386. */
+    /** Where the warm-up of a bound may end, that of all loads last. */
     private List<Long> warmUps(ThresholdResult told) {
         List<Long> ends = new ArrayList<>();
         if (told.threshold().bound() instanceof Bound.TimesBefore && hasOwnWarmup(told)) {

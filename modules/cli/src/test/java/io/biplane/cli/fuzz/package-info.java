@@ -5,7 +5,5 @@
  * the scenarios; {@link io.biplane.cli.fuzz.SummaryOracle} holds a run's summary to its files. Both
  * follow the language's registry and reference: a new verb or word is drawn without a change here,
  * a measure of another meaning takes one.
- *
- * <p>docs/decisions/0143, docs/decisions/0144
  */
 package io.biplane.cli.fuzz;

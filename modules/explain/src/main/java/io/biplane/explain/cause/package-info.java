@@ -10,7 +10,5 @@
  * nothing was, the chain ends. Deterministic; times are virtual nanoseconds since the run's zero.
  *
  * <p>Left out: causes that are spread over many short waits; the pictures (module report).
- *
- * <p>Decisions: docs/decisions/0131, docs/decisions/0352.
  */
 package io.biplane.explain.cause;

@@ -17,6 +17,5 @@
  * (package {@code cause}).
  *
  * <p>Source: CockroachDB's tracing, where a request carries its span's id to the next node.
- * Decisions: docs/decisions/0130, docs/decisions/0146.
  */
 package io.biplane.explain.path;

@@ -13,7 +13,5 @@
  * <p>Left out: sockets themselves ({@code gateway.socket}), and what the bytes mean.
  *
  * <p>Thread and time: the simulation's thread, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0200.
  */
 package io.biplane.gateway.border;

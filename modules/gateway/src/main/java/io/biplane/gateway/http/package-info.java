@@ -15,7 +15,6 @@
  *
  * <p>Thread and time: threads of its own for requests, real time.
  *
- * <p>Sources: docs/reference/virtual-clusters.md §8. Decisions: docs/decisions/0203,
- * docs/decisions/0235.
+ * <p>Sources: docs/reference/virtual-clusters.md §8.
  */
 package io.biplane.gateway.http;

@@ -11,7 +11,5 @@
  *
  * <p>Thread and time: a live session has a thread for virtual time, in step with the clock, one for
  * sockets and one for its recording. A replay runs on its caller's thread.
- *
- * <p>Decisions: docs/decisions/0200, docs/decisions/0201.
  */
 package io.biplane.gateway.live;

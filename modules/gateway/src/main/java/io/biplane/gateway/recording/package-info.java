@@ -12,7 +12,5 @@
  * <p>Known gap: a password written out in a statement is in the file as it was typed.
  *
  * <p>Thread and time: the recorder has a thread of its own and real time.
- *
- * <p>Decisions: docs/decisions/0201.
  */
 package io.biplane.gateway.recording;

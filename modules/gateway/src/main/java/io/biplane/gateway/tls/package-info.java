@@ -14,6 +14,5 @@
  * <p>Thread and time: the sockets' thread; the certificate is made on one of its own, in real time.
  *
  * <p>Sources: RFC 5280 (certificates), PostgreSQL 15 manual §55.2.10 (SSL session encryption).
- * Decision: docs/decisions/0153.
  */
 package io.biplane.gateway.tls;

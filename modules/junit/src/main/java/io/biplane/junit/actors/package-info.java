@@ -7,7 +7,5 @@
  * events of such a test that never come.
  *
  * <p>Left out: tests with clusters, whose reports show more.
- *
- * <p>Decisions: docs/decisions/0276.
  */
 package io.biplane.junit.actors;

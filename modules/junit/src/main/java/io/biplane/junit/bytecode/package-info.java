@@ -10,7 +10,5 @@
  * its defaults.
  *
  * <p>Left out: jars other than the test's own, Biplane itself, and calls by reflection.
- *
- * <p>Decisions: docs/decisions/0271.
  */
 package io.biplane.junit.bytecode;

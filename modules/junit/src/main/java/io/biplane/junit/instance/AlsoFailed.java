@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * A further failure of a run, which its first one suppresses. What libraries suppress is a part of
- * their own failure, and has no such wrapper (docs/decisions/0363).
+ * their own failure, and has no such wrapper.
  */
 public final class AlsoFailed extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -4,7 +4,5 @@
  * <p>Entry type: {@link io.biplane.junit.instance.TestBody}.
  *
  * <p>Left out: extensions that prepare an instance, such as Mockito's; they see JUnit's alone.
- *
- * <p>Decisions: docs/decisions/0271.
  */
 package io.biplane.junit.instance;

@@ -4,7 +4,5 @@
  * <p>Entry type: {@link io.biplane.junit.logs.QuietLogs}, within which a test's runs take place.
  *
  * <p>Left out: the logs of nodes in reports, which take every line that a logger's level lets pass.
- *
- * <p>Decisions: docs/decisions/0271, docs/decisions/0401.
  */
 package io.biplane.junit.logs;

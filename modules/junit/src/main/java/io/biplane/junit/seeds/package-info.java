@@ -8,7 +8,5 @@
  *
  * <p>Left out: what a failure was in full; its seed shows it again. Files are added to at their end
  * alone.
- *
- * <p>Decisions: docs/decisions/0271.
  */
 package io.biplane.junit.seeds;

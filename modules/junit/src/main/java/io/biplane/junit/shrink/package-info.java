@@ -10,7 +10,5 @@
  * all the same, so that the rest stays what it is.
  *
  * <p>Left out: the statements that a test sends itself, and the times it waits.
- *
- * <p>Decisions: docs/decisions/0250, docs/decisions/0274.
  */
 package io.biplane.junit.shrink;

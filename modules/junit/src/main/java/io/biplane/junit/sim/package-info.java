@@ -11,7 +11,5 @@
  * files: {@code 250ms}, {@code 10s}, {@code 2m}.
  *
  * <p>Left out: who makes runs, and what becomes of them.
- *
- * <p>Decisions: docs/decisions/0271.
  */
 package io.biplane.junit.sim;

@@ -56,7 +56,7 @@ public final class EarlyClasses implements LauncherDiscoveryListener, TestExecut
 
     /**
      * Whatever is wanted now: a build may hand over one class after the other, and an ordinary test
-     * that asks an actor would leave simulations Akka's own stages (docs/decisions/0003).
+     * that asks an actor would leave simulations Akka's own stages.
      */
     private static void prepareAsks() {
         try {

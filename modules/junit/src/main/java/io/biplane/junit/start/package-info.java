@@ -5,7 +5,5 @@
  *
  * <p>Left out: archives of classes. Java takes no folders of classes into one, and a build's class
  * path begins with two.
- *
- * <p>Decisions: docs/decisions/0290.
  */
 package io.biplane.junit.start;

@@ -8,7 +8,5 @@
  * <p>Left out: daemon threads that stay, which is what the JDK and libraries start at their first
  * use. Calls to a {@link io.biplane.kernel.sim.Simulation} are watched by the kernel, while time
  * passes.
- *
- * <p>Decisions: docs/decisions/0319.
  */
 package io.biplane.junit.threads;

@@ -1,6 +1,2 @@
-/**
- * What actors are written with, beside Akka's own.
- *
- * <p>Decisions: docs/decisions/0309.
- */
+/** What actors are written with, beside Akka's own. */
 package io.biplane.kernel.actor;

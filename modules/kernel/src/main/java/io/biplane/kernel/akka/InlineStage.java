@@ -29,8 +29,7 @@ import java.util.function.Function;
  * <p>The original runs everything that depends on it on the common pool, on another thread than the
  * completing one. In a simulation there is no other thread, so stages made on a simulation's thread
  * run what depends on them at once, and when another host's task completes them, the outcome
- * travels as a packet first; all others behave as the original. Reason and price:
- * docs/decisions/0003.
+ * travels as a packet first; all others behave as the original.
  *
  * <p>Never used under this name: {@link InlineStages} gives a copy of it the original's name, and
  * only in a JVM that simulates. It may refer to nothing that is package-private here.

@@ -23,7 +23,7 @@ import java.util.List;
  *
  * <p>A uid is its reference's hash code, and Akka draws it at random. It tells watchers, watched
  * actors and subscribers in the order of hash tables over references, so with five or more of them
- * that order would differ from run to run. Reason and price: docs/decisions/0310.
+ * that order would differ from run to run.
  */
 public final class SimActorRefProvider extends LocalActorRefProvider {
     /** Akka's own plugins that outlive a run, and lose nothing when the power goes. */

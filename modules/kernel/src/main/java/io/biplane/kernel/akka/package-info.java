@@ -17,8 +17,5 @@
  * {@code akka.actor.Scheduler}.
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0001, docs/decisions/0003, docs/decisions/0004, docs/decisions/0263,
- * docs/decisions/0310.
  */
 package io.biplane.kernel.akka;

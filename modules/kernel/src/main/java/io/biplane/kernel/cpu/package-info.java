@@ -13,7 +13,5 @@
  * In the first task of a machine that charges, what it sent before the charge has left already.
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0016.
  */
 package io.biplane.kernel.cpu;

@@ -15,7 +15,5 @@
  * drop them).
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0091, docs/decisions/0155, docs/decisions/0230, docs/decisions/0334.
  */
 package io.biplane.kernel.disk;

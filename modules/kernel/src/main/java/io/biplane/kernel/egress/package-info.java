@@ -10,7 +10,5 @@
  *
  * <p>Thread and time: the simulation's thread, in its virtual time; whoever takes output hands it
  * to a thread of his own.
- *
- * <p>Decisions: docs/decisions/0198.
  */
 package io.biplane.kernel.egress;

@@ -16,7 +16,5 @@
  * {@code Host.powerOff}).
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0127.
  */
 package io.biplane.kernel.fault;

@@ -6,7 +6,7 @@ import io.biplane.kernel.queue.SimEvent;
 /**
  * Draws whether the next event comes before the tasks that are ready, as on a machine whose threads
  * are late. Without that, all that one message leads to on its host is done before the next one
- * arrives, and no race between two requests is ever run. Reason and price: docs/decisions/0403.
+ * arrives, and no race between two requests is ever run.
  */
 final class Overtaking {
     /** One draw in so many lets it. Our choice: about once in the few tasks of a request. */

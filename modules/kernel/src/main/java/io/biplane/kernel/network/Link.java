@@ -301,7 +301,7 @@ final class Link {
 
     /**
      * When a reset arrives that is in no later connection's way: for what a rule adds, to it or to
-     * the last words before it, nothing waits (docs/decisions/0369).
+     * the last words before it, nothing waits.
      */
     private long aside(Packet.Lost reset, long arrivesAtNanos, long extraNanos) {
         long ownNanos = arrivesAtNanos - extraNanos;
@@ -345,7 +345,7 @@ final class Link {
     /**
      * A rule that delayed it has ended. A sender does not wait for ever: its timeout has doubled to
      * about what the oldest segment has waited, and when its patience ends it connects anew. What
-     * it sends then is there before what the rule has held (docs/decisions/0361).
+     * it sends then is there before what the rule has held.
      *
      * @param rules those still in force, which delay what is sent again
      */

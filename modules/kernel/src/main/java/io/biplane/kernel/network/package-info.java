@@ -22,8 +22,5 @@
  * §3.5).
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0005, docs/decisions/0174, docs/decisions/0199, docs/decisions/0220,
- * docs/decisions/0264, docs/decisions/0349, docs/decisions/0350, docs/decisions/0445.
  */
 package io.biplane.kernel.network;

@@ -16,7 +16,5 @@
  * <p>Sources: Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018);
  * Pillai et al., "All File Systems Are Not Created Equal" (OSDI 2014) for what may be left of
  * writes that were not synced.
- *
- * <p>Decisions: docs/decisions/0155.
  */
 package io.biplane.kernel.record;

@@ -104,10 +104,7 @@ final class BootConfig {
         return config;
     }
 
-    /**
-     * Akka's local provider draws the uids of actors at random (docs/decisions/0310); the others
-     * open real ports.
-     */
+    /** Akka's local provider draws the uids of actors at random; the others open real ports. */
     private static Config withOwnProvider(Config overlay) {
         return overlay.hasPath(PROVIDER)
                 ? overlay.withValue(PROVIDER, CONFIG.getValue(PROVIDER))

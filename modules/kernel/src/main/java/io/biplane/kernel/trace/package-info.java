@@ -12,7 +12,5 @@
  * messages.
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0009, docs/decisions/0187, docs/decisions/0215.
  */
 package io.biplane.kernel.trace;

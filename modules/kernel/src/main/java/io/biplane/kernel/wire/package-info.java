@@ -20,7 +20,5 @@
  * {@link io.biplane.base.codec.CorruptDataException} and nothing else.
  *
  * <p>Thread and time: a registry is immutable, any thread; no time.
- *
- * <p>Decision: docs/decisions/0150.
  */
 package io.biplane.kernel.wire;

@@ -12,6 +12,6 @@
  * node's actor thread; no time of its own.
  *
  * <p>Source: CockroachDB {@code pkg/roachpb/metadata.go} (NodeDescriptor, Locality) and
- * {@code pkg/rpc/nodedialer}. Decision: docs/decisions/0170.
+ * {@code pkg/rpc/nodedialer}.
  */
 package io.biplane.kv.address;

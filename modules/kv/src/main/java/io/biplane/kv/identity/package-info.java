@@ -10,7 +10,5 @@
  * a process never gives a number twice. No name depends on a clock.
  *
  * <p>Thread and time: belongs to the thread of the node's actors; no time.
- *
- * <p>Decisions: docs/decisions/0156.
  */
 package io.biplane.kv.identity;

@@ -51,7 +51,7 @@ final class PartialBatchSender {
     /**
      * Nothing says where the meta range is but its replicas, and all that are known may have left
      * it, or not know that they have. After so many rounds that failed, so many other nodes are
-     * asked in each. Our choice (docs/decisions/0339).
+     * asked in each. Our choice.
      */
     private static final int SEARCH_AFTER_ROUNDS = 3;
 

@@ -19,7 +19,7 @@ import java.util.function.ToIntFunction;
  * {@code rpc/peer.go} (breaker with probe), docs/reference/operations.md §1.
  */
 final class PeerHealth {
-    /** A node that reaches the control plane reads its rows so often (docs/decisions/0062). */
+    /** A node that reaches the control plane reads its rows so often. */
     private static final long NEWS_NANOS = 1_000_000_000L;
 
     private final ToIntFunction<NodeId> distance;

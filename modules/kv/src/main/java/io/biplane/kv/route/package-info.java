@@ -25,11 +25,9 @@
  * leaseholder makes them take effect once.
  *
  * <p>Left out: transactions over ranges; gossip (the meta range's location is given at start and
- * refreshed by answers, and searched for when its known replicas fail: docs/decisions/0339).
+ * refreshed by answers, and searched for when its known replicas fail).
  *
  * <p>Sources: CockroachDB {@code kvclient/kvcoord/dist_sender.go}, {@code rangecache};
  * docs/reference/operations.md §7.
- *
- * <p>Decisions: docs/decisions/0040, docs/decisions/0042, docs/decisions/0043, docs/decisions/0241.
  */
 package io.biplane.kv.route;

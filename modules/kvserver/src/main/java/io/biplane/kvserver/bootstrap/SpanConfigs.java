@@ -9,8 +9,7 @@ import java.util.TreeMap;
 
 /**
  * How many voters the ranges are to have. Every process is started with them, and no statement
- * changes them (docs/decisions/0442). Source: CockroachDB's span configurations,
- * {@code num_replicas}.
+ * changes them. Source: CockroachDB's span configurations, {@code num_replicas}.
  */
 public final class SpanConfigs {
     /** Asks for as many voters as a range has. */

@@ -12,10 +12,10 @@
  * not more than half: the bad clock may take the good ones along, whoever looks first.
  *
  * <p>What a ping measured is kept against the machine's monotonic clock, so that a step of this
- * machine's own clock counts at the next look, not when ten pings later; docs/decisions/0028.
+ * machine's own clock counts at the next look, not when ten pings later.
  *
  * <p>A new process begins above what the one before it may have stamped: past the persisted bound
- * if there is one, else one max offset after its start; docs/decisions/0029.
+ * if there is one, else one max offset after its start.
  *
  * <p>Left out: round-trip averages; pings when a connection is made, apart from those at the start
  * of a process.

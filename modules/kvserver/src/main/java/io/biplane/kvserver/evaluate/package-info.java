@@ -25,7 +25,5 @@
  *
  * <p>Sources: CockroachDB {@code kvserver/batcheval}, {@code tscache}, {@code spanlatch};
  * docs/reference/operations.md §8.
- *
- * <p>Decisions: docs/decisions/0041, docs/decisions/0151.
  */
 package io.biplane.kvserver.evaluate;

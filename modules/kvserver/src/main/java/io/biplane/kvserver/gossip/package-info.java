@@ -26,6 +26,6 @@
  *
  * <p>Sources: Demers et al., "Epidemic algorithms for replicated database maintenance" (1987), §1.3
  * to 1.5 (push-pull anti-entropy, rumors); CockroachDB {@code pkg/gossip} spreads the same by a
- * bounded number of links a node. Decision: docs/decisions/0171.
+ * bounded number of links a node.
  */
 package io.biplane.kvserver.gossip;

@@ -15,8 +15,7 @@ import java.util.TreeMap;
 /**
  * What a store has promised its peers, held against what it gives: a promise that arrives is one
  * that the store shows, which it does when its disk has it; the store's next process knows it, too;
- * and none is withdrawn before its end by the store's own clock. Leader leases stand on that
- * (docs/decisions/0013-leader-fortification.md).
+ * and none is withdrawn before its end by the store's own clock. Leader leases stand on that.
  */
 final class SupportIsKept {
     /** The last promise that arrived, by the store that gave it, then by its peer. */

@@ -21,7 +21,5 @@
  * <p>Not deterministic-relevant: nothing here is read by the nodes. One thread, the simulation's.
  *
  * <p>Sources: docs/reference/ground-truth.md T4; CockroachDB's consistency checker for the digests.
- *
- * <p>Decisions: docs/decisions/0285, docs/decisions/0298.
  */
 package io.biplane.kvserver.invariant;

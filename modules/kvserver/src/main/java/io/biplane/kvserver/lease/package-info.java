@@ -27,7 +27,5 @@
  *
  * <p>Sources: CockroachDB {@code kvserver/leases/{build,status}.go}; docs/reference/operations.md
  * §1.
- *
- * <p>Decisions: docs/decisions/0047, docs/decisions/0048, docs/decisions/0180.
  */
 package io.biplane.kvserver.lease;

@@ -26,7 +26,5 @@
  *
  * <p>Sources: CockroachDB {@code kvserver/liveness}, {@code kvserver/storeliveness}; timings
  * docs/reference/operations.md §1.
- *
- * <p>Decisions: docs/decisions/0027, docs/decisions/0044.
  */
 package io.biplane.kvserver.liveness;

@@ -6,8 +6,8 @@ import io.biplane.raft.core.RaftCore;
 
 /**
  * Tells a follower that is behind from one that is far away. Under steady writes the latter never
- * has all that is committed, but it has what was committed a round ago (docs/decisions/0373). No
- * follower has anything unless this replica leads.
+ * has all that is committed, but it has what was committed a round ago. No follower has anything
+ * unless this replica leads.
  */
 public final class ReplicationLag {
     /** Entries a follower may lack however little is written. Our choice. */

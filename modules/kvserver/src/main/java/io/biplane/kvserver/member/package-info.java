@@ -16,7 +16,5 @@
  * ({@code kvserver.replica}). No thread, no time.
  *
  * <p>Source: CockroachDB {@code roachpb.ReplicaSet.ConfState} and {@code replica_command.go}.
- *
- * <p>Decisions: docs/decisions/0026, docs/decisions/0049.
  */
 package io.biplane.kvserver.member;

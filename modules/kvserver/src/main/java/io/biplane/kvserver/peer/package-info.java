@@ -12,6 +12,6 @@
  * node's actor thread; no time of its own.
  *
  * <p>Source: CockroachDB {@code pkg/rpc/heartbeat.go}, which checks the same with the first ping of
- * a connection. Decisions: docs/decisions/0174, docs/decisions/0341.
+ * a connection.
  */
 package io.biplane.kvserver.peer;

@@ -174,7 +174,7 @@ final class Leasing {
 
     /**
      * Others may have applied what this holder has proposed, and take over when that ends, however
-     * long the lease before it would last (docs/decisions/0337).
+     * long the lease before it would last.
      */
     private boolean outlivesSuccessor(LeaseContext view) {
         return successor.isPresent() && !isHandingOver() && !LeaseCore.maySatisfy(successor, view);
@@ -249,7 +249,7 @@ final class Leasing {
 
     /**
      * The kind of lease this range should have at the active version. A store that may not ask for
-     * support has to do without (docs/decisions/0371).
+     * support has to do without.
      */
     LeaseKind wanted() {
         LeaseKind kind = LeaseCore.kindFor(
@@ -264,7 +264,7 @@ final class Leasing {
 
     /**
      * Whether the leader may need a live record to serve. It may not have heard of a setting or a
-     * version that is known here, so the lease in the log counts, too (docs/decisions/0436).
+     * version that is known here, so the lease in the log counts, too.
      */
     boolean restsOnLiveness() {
         return wanted() == LeaseKind.EPOCH

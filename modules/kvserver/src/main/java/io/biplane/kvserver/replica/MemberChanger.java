@@ -26,7 +26,7 @@ import java.util.OptionalLong;
  * </pre>
  *
  * <p>A voter leaves as a learner. One that is removed erases itself, and those that have not learnt
- * of that would still need its vote (docs/decisions/0372).
+ * of that would still need its vote.
  *
  * <p>A step that this replica itself would leave by is not taken: the lease goes to a member that
  * stays, leadership after it, and the store there finishes what it finds half done. A lease whose

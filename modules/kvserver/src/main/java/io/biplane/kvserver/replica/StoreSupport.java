@@ -50,7 +50,7 @@ final class StoreSupport implements LeaderSupport {
     /**
      * A follower does not go by its own version: a finalization that is cut off may have raised its
      * leader's alone, which then needs its promise for any lease. No store asks for support before
-     * its own version has leader leases (docs/decisions/0436).
+     * its own version has leader leases.
      */
     private boolean mayPromise() {
         return isWantedAt(ClusterVersion.LEADER_LEASES);
@@ -63,8 +63,7 @@ final class StoreSupport implements LeaderSupport {
     /**
      * Not where a setting spares the range what its version wants. Nodes hear of a setting at
      * different times, so followers do not go by it: one that ended a promise over it would let a
-     * second leader be elected, and one that gave none would leave its leader without a lease
-     * (docs/decisions/0338).
+     * second leader be elected, and one that gave none would leave its leader without a lease.
      */
     @Override
     public boolean asksForPromises() {

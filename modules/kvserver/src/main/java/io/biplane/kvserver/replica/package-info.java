@@ -27,7 +27,5 @@
  *
  * <p>Sources: CockroachDB {@code pkg/kv/kvserver} (replica_raft.go, replica_proposal_buf.go,
  * replica_range_lease.go); docs/architecture.md.
- *
- * <p>Decisions: docs/decisions/0046, docs/decisions/0337.
  */
 package io.biplane.kvserver.replica;

@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 /**
  * How much of a snapshot may be unacknowledged: what the link has carried in the last second and
  * round trip. So it doubles with each round trip, as in TCP's slow start, and on a narrow link
- * heartbeats wait behind a second's parts, not behind the whole window (docs/decisions/0362).
+ * heartbeats wait behind a second's parts, not behind the whole window.
  */
 final class SendWindow {
     /** Before anything is known of the link: one part of the usual size. */

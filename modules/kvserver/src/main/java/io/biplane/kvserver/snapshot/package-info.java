@@ -23,7 +23,5 @@
  *
  * <p>Sources: CockroachDB {@code pkg/kv/kvserver/store_snapshot.go} (parts of 256 KiB, two senders
  * and one receiver a store, rate {@code kv.snapshot_rebalance.max_rate}).
- *
- * <p>Decisions: docs/decisions/0024, 0390.
  */
 package io.biplane.kvserver.snapshot;

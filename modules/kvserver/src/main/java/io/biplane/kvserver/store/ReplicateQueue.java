@@ -37,7 +37,7 @@ final class ReplicateQueue implements StoreQueue {
 
     /**
      * A node that begins to leave, or that a repair waits for, is seen to within so long. Our
-     * choice (docs/decisions/0388).
+     * choice.
      */
     private static final long NOTICE_NANOS = 1_000_000_000L;
 
@@ -112,7 +112,7 @@ final class ReplicateQueue implements StoreQueue {
     /**
      * Looks at once, and says so, if a range that needs a repair has just come here: who is to
      * leave one hands lease and leadership on, and leaves the steps that are left to their next
-     * holder (docs/decisions/0026). To be asked before the store takes the status.
+     * holder. To be asked before the store takes the status.
      */
     boolean wakes(ReplicaStatus status, long nowNanos) {
         if (!status.holdsLease() || !status.isLeader() || underWay.isPresent()) {
@@ -198,9 +198,9 @@ final class ReplicateQueue implements StoreQueue {
     }
 
     /**
-     * A repair whose new replica is to be on a node without a connection comes behind all others
-     * (docs/decisions/0378). A replica that still votes can wait for those that do not. Source:
-     * CockroachDB {@code AllocatorAction.Priority}.
+     * A repair whose new replica is to be on a node without a connection comes behind all others. A
+     * replica that still votes can wait for those that do not. Source: CockroachDB
+     * {@code AllocatorAction.Priority}.
      */
     private Comparator<Repair> urgency(LivenessView liveness) {
         return Comparator.<Repair, Boolean>comparing(

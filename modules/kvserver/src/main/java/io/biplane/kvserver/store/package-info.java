@@ -4,9 +4,9 @@
  * <p>Entry type: {@link io.biplane.kvserver.store.Store}, an actor bound as service {@code raft}.
  * Its parts: {@code Replicas} (start, know, bury), {@code RaftTransport} (one
  * {@link io.biplane.kvserver.store.RaftEnvelope} a peer a flush for all groups), {@code Deadlines}
- * (one timer a node), {@code PeerMarks} (which changes of liveness and support matter,
- * docs/decisions/0355), {@code Drain}, {@code ReplicateQueue} (replicas on dead nodes are
- * replaced), {@code Addressing} (meta records), {@code Bootstrap}.
+ * (one timer a node), {@code PeerMarks} (which changes of liveness and support matter),
+ * {@code Drain}, {@code ReplicateQueue} (replicas on dead nodes are replaced), {@code Addressing}
+ * (meta records), {@code Bootstrap}.
  *
  * <p>Idle costs: sleeping groups have no deadline and send nothing; renewals of liveness records
  * reach the store and stop there.
@@ -20,7 +20,5 @@
  *
  * <p>Sources: CockroachDB {@code kvserver/store_raft.go} (coalesced heartbeats, wake on liveness),
  * {@code replicate_queue.go}, {@code store.go} (SetDraining).
- *
- * <p>Decisions: docs/decisions/0025, docs/decisions/0045, docs/decisions/0049, docs/decisions/0334.
  */
 package io.biplane.kvserver.store;

@@ -12,8 +12,6 @@
  *
  * <p>No threads; runs in virtual time; results depend on the seed only.
  *
- * <p>Sources: docs/decisions/0019; CockroachDB's timers, pkg/base.
- *
- * <p>Decisions: docs/decisions/0019, docs/decisions/0225.
+ * <p>Source: CockroachDB's timers, pkg/base.
  */
 package io.biplane.kvserver.truth;

@@ -58,7 +58,7 @@ import java.util.Optional;
  * Each door by itself: all clocks agree, and one message brings a timestamp from too far ahead. It
  * is refused at that door and no other, told in the trace, without effect, and no clock has moved.
  * The same message from within the limit is let in and moves the clock, so that the door is the one
- * the message comes by. Seen to fail with each door removed, alone; decision 0028.
+ * the message comes by. Seen to fail with each door removed, alone.
  */
 class ClockDoorsTest {
     private static final long LIMIT = KvConfig.defaults().maxOffsetNanos();

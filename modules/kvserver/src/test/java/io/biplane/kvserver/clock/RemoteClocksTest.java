@@ -122,9 +122,7 @@ class RemoteClocksTest {
         assertThat(standing().isUnreliable()).isEqualTo(unreliable);
     }
 
-    /**
-     * Decision 0028: else a clock that jumps back serves under leases that are over, for ten pings.
-     */
+    /** Else a clock that jumps back serves under leases that are over, for ten pings. */
     @Test
     void when_theOwnClockJumps_then_itShowsAtTheNextLook() {
         measure(2, 0, MILLIS);

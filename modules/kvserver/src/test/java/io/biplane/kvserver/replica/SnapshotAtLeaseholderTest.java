@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The replica that has the lease gets a snapshot (docs/decisions/0356). */
+/** The replica that has the lease gets a snapshot. */
 class SnapshotAtLeaseholderTest {
     private static final Key KEY = KvCluster.key(1, 7);
     private static final Key OTHER = KvCluster.key(1, 8);

@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What arrives when its time is long over does no harm (docs/decisions/0356). */
+/** What arrives when its time is long over does no harm. */
 class StaleMessagesTest {
     private static final Key KEY = KvCluster.key(1, 7);
 

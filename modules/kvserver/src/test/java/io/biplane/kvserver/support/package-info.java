@@ -8,8 +8,7 @@
  * <p>Invariants, looked at after each event: while a leader holds support, nobody leads in a later
  * term; Raft's own. One thread; virtual time; one clock for all.
  *
- * <p>Left out: clocks that differ (a lease ends one maximal offset before its support, decision
- * 0048) and loss of what was synced; the simulations of packages {@code replica} and {@code edge}
- * have those.
+ * <p>Left out: clocks that differ (a lease ends one maximal offset before its support) and loss of
+ * what was synced; the simulations of packages {@code replica} and {@code edge} have those.
  */
 package io.biplane.kvserver.support;

@@ -15,7 +15,6 @@
  * never used. Left out: who may join (certificates); leaving the cluster ({@code liveness}, where
  * the membership stands). Runs on the node's actor thread, in virtual time.
  *
- * <p>Source: CockroachDB {@code pkg/server/init.go} and {@code node.go}, {@code Join}. Decision:
- * docs/decisions/0172.
+ * <p>Source: CockroachDB {@code pkg/server/init.go} and {@code node.go}, {@code Join}.
  */
 package io.biplane.node.join;

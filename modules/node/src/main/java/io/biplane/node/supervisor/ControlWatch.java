@@ -28,7 +28,7 @@ import java.util.List;
  * for the next read.
  */
 final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
-    /** Our choice until rangefeeds tell at once (docs/decisions/0062). */
+    /** Our choice until rangefeeds tell at once. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);

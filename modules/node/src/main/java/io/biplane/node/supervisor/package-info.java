@@ -20,7 +20,5 @@
  * scheduler.
  *
  * <p>Sources: docs/architecture.md; docs/reference/operations.md §2 and §4.
- *
- * <p>Decisions: docs/decisions/0060, docs/decisions/0062, docs/decisions/0180, docs/decisions/0226.
  */
 package io.biplane.node.supervisor;

@@ -87,7 +87,7 @@ final class Elections {
 
     /**
      * With a change in the log that may be committed, the quorum that lacks may be one of the past:
-     * the answers to a campaign tell (docs/decisions/0012).
+     * the answers to a campaign tell.
      */
     private boolean isWorthStanding() {
         return s.fortification.wouldBeSupported() || hasUnappliedChangeUpTo(s.log.lastIndex());
@@ -184,7 +184,6 @@ final class Elections {
      *
      * @param lastLogTerm the candidate's. One after this replica's term shows that the supported
      *     leader has had a successor; it has stopped releasing those that promised to it then
-     *     (docs/decisions/0358)
      */
     boolean isVoteWithheld(ReplicaId candidate, long lastLogTerm, long nowNanos) {
         if (lastLogTerm <= s.term && s.fortification.isSupportingOtherThan(candidate)) {
@@ -233,7 +232,7 @@ final class Elections {
     /**
      * Who refuses a vote and takes itself for no voter never stands, so no answer would tell it
      * that its promotion is committed. A question about its own term is refused by all, and the
-     * refusal tells (docs/decisions/0437).
+     * refusal tells.
      */
     private void askBack(ReplicaId candidate) {
         long lastIndex = s.log.lastIndex();

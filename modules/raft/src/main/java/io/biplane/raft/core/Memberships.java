@@ -105,7 +105,7 @@ final class Memberships {
         s.observer.configured(configuration);
         if (!s.isLeader()) {
             if (s.role != Role.FOLLOWER && !configuration.isVoter(s.self)) {
-                // The votes of those that are left would elect it (docs/decisions/0437).
+                // The votes of those that are left would elect it.
                 s.roles.becomeFollower(s.term, ReplicaId.NONE, nowNanos);
             }
             return;

@@ -19,7 +19,5 @@
  *
  * <p>Sources: Raft figure 3.2 of the dissertation; etcd-io/raft's TLA+ specification;
  * ongardie/raft.tla and its proof.
- *
- * <p>Decisions: docs/decisions/0015, docs/decisions/0285.
  */
 package io.biplane.raft.invariant;

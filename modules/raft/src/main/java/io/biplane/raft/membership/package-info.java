@@ -11,10 +11,8 @@
  * which both halves must agree; one change at a time.
  *
  * <p>No state, no time. A configuration takes effect when its entry is applied, as in etcd-io/raft,
- * not when it is appended as in the dissertation; docs/decisions/0012 says why that is safe.
+ * not when it is appended as in the dissertation.
  *
  * <p>Sources: dissertation §4.1 to §4.3; etcd-io/raft {@code confchange}.
- *
- * <p>Decisions: docs/decisions/0012, docs/decisions/0018.
  */
 package io.biplane.raft.membership;

@@ -44,8 +44,8 @@ public sealed interface RaftMessage {
 
     /**
      * An entry that is committed. A candidate that holds it may count it as such; without that hint
-     * a candidate could be caught in a joint configuration whose other members have left it already
-     * (docs/decisions/0012).
+     * a candidate could be caught in a joint configuration whose other members have left it
+     * already.
      */
     record CommittedEntry(long index, long term) {}
 

@@ -13,7 +13,5 @@
  * <p>Leaves out what the group serves: rows, requests and leases on them.
  *
  * <p>Thread and time: one thread, virtual time.
- *
- * <p>Decisions: docs/decisions/0294, docs/decisions/0324.
  */
 package io.biplane.raft.simulation;

@@ -10,8 +10,8 @@
  * expected, with its tolerance.
  *
  * <p>The same gate run with a planted bug of the election must fail; a gate that cannot fail proves
- * nothing. Which row sees which bug is in docs/decisions/0019 and held by tests. A trial without
- * end is given up and fails its row.
+ * nothing. Which row sees which bug is held by tests. A trial without end is given up and fails its
+ * row.
  *
  * <p>Own event loop and own random numbers, so that the verdict depends on the core and on nothing
  * else of the simulator; the whole stack's row is {@code io.biplane.kvserver.truth}'s. No threads;
@@ -20,8 +20,6 @@
  * <p>Not measured: message loss, clocks that drift, servers that come back during an election.
  *
  * <p>Sources: D. Ongaro, "Consensus: Bridging Theory and Practice" (2014), chapter 9; figures
- * digitised, see docs/decisions/0014. CockroachDB's timers and totals: pkg/base.
- *
- * <p>Decisions: docs/decisions/0014, docs/decisions/0019, docs/decisions/0074.
+ * digitised. CockroachDB's timers and totals: pkg/base.
  */
 package io.biplane.raft.truth;

@@ -12,7 +12,5 @@
  *
  * <p>Left out: choosing what is drawn (package {@code cone} of the test bed). Runs on the caller's
  * thread.
- *
- * <p>Decisions: docs/decisions/0288.
  */
 package io.biplane.report.cone;

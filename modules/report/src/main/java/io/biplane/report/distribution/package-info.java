@@ -7,7 +7,5 @@
  *
  * <p>Left out: where the samples come from, and the drawing
  * ({@link io.biplane.report.picture.DistributionPicture}).
- *
- * <p>Decisions: docs/decisions/0278.
  */
 package io.biplane.report.distribution;

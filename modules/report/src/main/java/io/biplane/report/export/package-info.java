@@ -8,7 +8,5 @@
  * result alone, equal results give equal bytes.
  *
  * <p>Left out: {@code results.json}, the run in its own terms (package {@code page}).
- *
- * <p>Decisions: docs/decisions/0138.
  */
 package io.biplane.report.export;

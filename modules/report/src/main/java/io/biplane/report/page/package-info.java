@@ -11,7 +11,5 @@
  *
  * <p>Left out: what the numbers mean (package {@code verdict}), how pictures are drawn (package
  * {@code picture}) and the console (package {@code console}).
- *
- * <p>Decisions: docs/decisions/0078, docs/decisions/0147.
  */
 package io.biplane.report.page;

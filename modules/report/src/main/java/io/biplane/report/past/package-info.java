@@ -9,7 +9,5 @@
  * <p>Only {@code results.json} or {@code summary.json}, {@code scenario.yaml}, {@code test.txt} and
  * names of folders are read, so runs of other builds can be compared as well. Left out: running
  * anything again.
- *
- * <p>Decisions: docs/decisions/0139.
  */
 package io.biplane.report.past;

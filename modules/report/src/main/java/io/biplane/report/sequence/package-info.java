@@ -8,7 +8,5 @@
  *
  * <p>Equal results give equal bytes. Left out: pictures over a horizontal axis of time (package
  * {@code picture}).
- *
- * <p>Decisions: docs/decisions/0057, docs/decisions/0140.
  */
 package io.biplane.report.sequence;

@@ -8,7 +8,5 @@
  * equal bytes.
  *
  * <p>Left out: what a picture shows (packages {@code picture} and {@code sequence}).
- *
- * <p>Decisions: docs/decisions/0078, docs/decisions/0140.
  */
 package io.biplane.report.svg;

@@ -7,7 +7,5 @@
  * those of package {@code report.sweep}, in a folder for each scenario file.
  *
  * <p>Left out: what the command prints (package {@code report.console}).
- *
- * <p>Decisions: docs/decisions/0246.
  */
 package io.biplane.report.swarm;

@@ -18,7 +18,5 @@
  *
  * <p>Left out: how anything looks. Invariants: lists are in the order of time, then of the scenario
  * file. Plain values.
- *
- * <p>Decisions: docs/decisions/0124.
  */
 package io.biplane.runner.api;

@@ -135,7 +135,7 @@ public final class ClusterHealth {
 
     /**
      * Whether one of its voters is away. One that is yet to grow with its cluster is not short:
-     * that may take longer than a window (docs/decisions/0442).
+     * that may take longer than a window.
      */
     private static boolean isShort(
             RangeDescriptor range, SimCluster cluster, Set<String> unavailable) {

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 /**
  * What has to come true of the ranges that are served when all is healed: each replica applies what
  * one had applied by then, and each node runs the SQL servers that it knows of. Rows are compared
- * at equal indexes, so nothing else sees a replica that stands still. Decision:
- * {@code docs/decisions/0416-every-replica-catches-up.md}.
+ * at equal indexes, so nothing else sees a replica that stands still.
  */
 public final class Convergence {
     private final SimClusters clusters;

@@ -7,7 +7,6 @@
  *
  * <p>Looks at range descriptors, nodes and cuts as they are at that instant, never at where
  * replicas were when the run began ({@link io.biplane.runner.topology} does that, without a run).
- * Changes nothing. Runs as control, in virtual time. A fault waits rather than being left out:
- * docs/decisions/0287.
+ * Changes nothing. Runs as control, in virtual time. A fault waits rather than being left out.
  */
 package io.biplane.runner.budget;

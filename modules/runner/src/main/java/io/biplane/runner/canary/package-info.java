@@ -7,7 +7,5 @@
  *
  * <p>Thread and time: that of the run. Left out: which run is made again so, and what its failing
  * means (package {@code runner.swarm}).
- *
- * <p>Decisions: docs/decisions/0283.
  */
 package io.biplane.runner.canary;

@@ -16,6 +16,5 @@
  * woke it; for a broken invariant the last messages about its range are there beside it.
  *
  * <p>Source: L. Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System" (1978).
- * Decisions: docs/decisions/0288, docs/decisions/0289.
  */
 package io.biplane.runner.cone;

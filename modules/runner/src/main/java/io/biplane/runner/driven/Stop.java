@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 
 /**
  * Holds back what has stopped a run, an invariant or code that threw, while the run makes a result
- * of what happened until then. Source: docs/decisions/0343.
+ * of what happened until then.
  */
 public final class Stop {
     private final Variant variant;

@@ -9,7 +9,5 @@
  * has to stay on it.
  *
  * <p>Left out: what a run is judged by; that is the scenario's, whoever leads it.
- *
- * <p>Decisions: docs/decisions/0271.
  */
 package io.biplane.runner.driven;

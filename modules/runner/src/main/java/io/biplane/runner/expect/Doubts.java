@@ -15,8 +15,7 @@ import java.util.Optional;
 import java.util.function.DoublePredicate;
 
 /**
- * Why a time of a load is only known to be at least as long as it was measured (decisions 0382 and
- * 0384).
+ * Why a time of a load is only known to be at least as long as it was measured.
  *
  * @param samples of that load
  * @param written the same before the waits of a closed load were counted from the window's

@@ -8,7 +8,5 @@
  * <p>Three values: held, broken, unknown. A bound without data is unknown, not held: an expectation
  * that measured nothing proves nothing. Left out: checks of histories, which know no scenario
  * (package {@code verdict}).
- *
- * <p>Decisions: docs/decisions/0125.
  */
 package io.biplane.runner.expect;

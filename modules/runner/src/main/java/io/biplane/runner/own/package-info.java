@@ -8,7 +8,5 @@
  *
  * <p>Left out: where the classes come from. They are on the class path of whoever runs the
  * scenario, which is a test's, and not the command's.
- *
- * <p>Decisions: docs/decisions/0272.
  */
 package io.biplane.runner.own;

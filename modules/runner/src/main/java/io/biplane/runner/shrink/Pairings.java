@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /**
  * Which steps of a run have ended which faults, or have prepared which steps. A short pause without
- * its {@code resume} is an outage that never was, and breaks any bound (docs/decisions/0396).
+ * its {@code resume} is an outage that never was, and breaks any bound.
  */
 public record Pairings(List<Pair> pairs) {
     /** Of a failure that no length of a fault excuses. */

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * What the demand of a step rests on. Without it the demand fails on any cluster, mended or not, so
- * it stays when the run is made smaller (docs/decisions/0370).
+ * it stays when the run is made smaller.
  *
  * @param steps ids of the steps that stay, the demanding one last; none for another failure
  * @param restsOnAll whether it demands a refusal or what the cluster says of itself, or is a

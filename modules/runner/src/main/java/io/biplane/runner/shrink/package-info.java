@@ -10,7 +10,5 @@
  * JUnit extension for tests.
  *
  * <p>Left out: what two failures have in common, see {@link io.biplane.runner.sweep.FailureClass}.
- *
- * <p>Decisions: docs/decisions/0250.
  */
 package io.biplane.runner.shrink;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * What is checked before nodes are marked as decommissioning: that each of their ranges has
- * somewhere to go. Source: docs/reference/operations.md §3; what differs is in docs/decisions/0397.
+ * somewhere to go. Source: docs/reference/operations.md §3.
  */
 public final class DecommissionCheck {
     private final SimCluster cluster;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Puts the machines without a node on the sides of a fault of links: one that gets a node while the
- * fault lasts would bridge it (docs/decisions/0375).
+ * fault lasts would bridge it.
  */
 public final class Spares {
     private Spares() {}

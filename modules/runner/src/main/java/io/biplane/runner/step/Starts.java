@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Says how long a step waits for the nodes that it has started (docs/decisions/0368).
+ * Says how long a step waits for the nodes that it has started.
  *
  * @param slackNanos what the run's timings add to a start
  * @param nowNanos virtual time

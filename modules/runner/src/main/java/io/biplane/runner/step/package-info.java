@@ -13,7 +13,5 @@
  * on it.
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time.
- *
- * <p>Decisions: docs/decisions/0128.
  */
 package io.biplane.runner.step;

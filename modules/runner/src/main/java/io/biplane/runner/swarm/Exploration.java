@@ -31,7 +31,7 @@ public final class Exploration {
     /** Runs that go on drawing for themselves: what was kept may lead nowhere. Our choice. */
     private static final double OWN_SHARE = 0.25;
 
-    /** Of the others, those that are spliced. Our choice (decision 0444). */
+    /** Of the others, those that are spliced. Our choice. */
     private static final double SPLICED_SHARE = 0.25;
 
     /** Splices of a run at most. Our choice, as {@link #SEEDS_MAX}. */

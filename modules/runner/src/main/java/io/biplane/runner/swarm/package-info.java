@@ -9,7 +9,5 @@
  * <p>Plain values without clock or threads; the same runs give the same statistics, whatever order
  * they were made in. Left out: what a seed draws (package {@code scenario.language}), making the
  * runs, and how all this looks.
- *
- * <p>Decisions: docs/decisions/0246, docs/decisions/0282, docs/decisions/0283.
  */
 package io.biplane.runner.swarm;

@@ -11,7 +11,5 @@
  * <p>Plain values without clock or threads: the same runs give the same statistics, whatever order
  * they were made in. Left out: making the runs (the command does, on as many threads as it likes)
  * and how all this looks.
- *
- * <p>Decisions: docs/decisions/0137.
  */
 package io.biplane.runner.sweep;

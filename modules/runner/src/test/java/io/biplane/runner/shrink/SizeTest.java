@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/** Which operations of a user's may go (docs/decisions/0407). */
+/** Which operations of a user's may go. */
 class SizeTest {
     static class Any implements Workload {
         @Override

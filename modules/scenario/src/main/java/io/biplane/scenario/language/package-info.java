@@ -17,7 +17,5 @@
  *
  * <p>Left out: flags of the command (they arrive as
  * {@link io.biplane.scenario.language.Overrides}).
- *
- * <p>Decisions: docs/decisions/0245.
  */
 package io.biplane.scenario.language;

@@ -4,7 +4,7 @@ import io.biplane.base.random.Latency;
 
 /**
  * What a {@code slow_network} does to segments that TCP makes up for: each share is 0 … 1, and is
- * drawn for each segment (docs/decisions/0445).
+ * drawn for each segment.
  *
  * @param reorderFraction share that is overtaken
  * @param reorderBy how late each of those is

@@ -38,7 +38,7 @@ class CommittedReferenceTest {
                 [`biplane shrink`](shrink.md) leaves out those that a failure does not need.
                 In a swarm each point is active with one seed in eight. [`small-constants`](../scenarios/faults/small-constants.yaml) names those that shrink constants, so that each of its runs cuts logs, compacts and replays journals, and sends a snapshot.
 
-                An active point fires by its own chance each time the code passes it. Those that can cost a range its lease or its leader rest from a `heal` of everything, or a quiet window, until the next fault. Why it is done so: [decision 0297](decisions/0297-buggify-points.md). This page is generated (`-Dgolden.rewrite=true`).
+                An active point fires by its own chance each time the code passes it. Those that can cost a range its lease or its leader rest from a `heal` of everything, or a quiet window, until the next fault. This page is generated (`-Dgolden.rewrite=true`).
 
                 | point | chance | what happens |
                 | --- | --- | --- |

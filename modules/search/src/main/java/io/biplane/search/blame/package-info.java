@@ -14,7 +14,5 @@
  * what is found through the budget alone.
  *
  * <p>Left out: which single draw it was. {@code biplane diff} tells two futures apart.
- *
- * <p>Decisions: docs/decisions/0268.
  */
 package io.biplane.search.blame;

@@ -11,7 +11,5 @@
  * same conclusion, so neither waits for one that has ended. Runs stop soon after they have parted.
  *
  * <p>Left out: what a run decided without an event, such as a draw, is told by what came of it.
- *
- * <p>Decisions: docs/decisions/0267.
  */
 package io.biplane.search.diff;

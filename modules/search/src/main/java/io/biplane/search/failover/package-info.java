@@ -10,7 +10,5 @@
  *
  * <p>Left out: other loads and settings, which scenarios measure. Sources of the published times:
  * {@link io.biplane.search.failover.Published}.
- *
- * <p>Decisions: docs/decisions/0255, docs/decisions/0278, docs/decisions/0317.
  */
 package io.biplane.search.failover;

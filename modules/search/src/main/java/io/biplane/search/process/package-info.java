@@ -10,7 +10,5 @@
  * <p>Thread and time: the command's own thread and the wall clock;
  * {@link io.biplane.search.process.Interruption} is also told of signals by the virtual machine's
  * threads.
- *
- * <p>Decisions: docs/decisions/0054.
  */
 package io.biplane.search.process;

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /**
  * Which operations of a load may go. Any may, but for the load of a broken {@code unavailable}: its
  * outage ends with the first that is served, so with too few of them it lasts as long on a mended
- * system. Decision: {@code docs/decisions/0417-an-outage-keeps-its-operations.md}.
+ * system.
  */
 final class OperationCuts {
     /**

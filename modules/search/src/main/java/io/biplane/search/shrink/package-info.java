@@ -20,7 +20,6 @@
  * <p>Left out: failures that consist in something not happening. The order of messages has no key
  * of its own: with latencies that do not vary it is the order they were sent in.
  *
- * <p>Source: Zeller and Hildebrandt (2002), see {@code DeltaDebugging}. Decisions:
- * docs/decisions/0250, docs/decisions/0322, docs/decisions/0323.
+ * <p>Source: Zeller and Hildebrandt (2002), see {@code DeltaDebugging}.
  */
 package io.biplane.search.shrink;

@@ -6,7 +6,5 @@
  * nothing, and writers have files of their own.
  *
  * <p>Left out: what is done on them.
- *
- * <p>Decisions: docs/decisions/0056, docs/decisions/0122.
  */
 package io.biplane.search.threads;

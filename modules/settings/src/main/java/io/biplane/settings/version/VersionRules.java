@@ -117,7 +117,7 @@ public final class VersionRules {
      * Whether the storage cluster may be raised while virtual clusters are where they are: none may
      * be left further behind than one upgrade can bridge. The modelled system documents the limit
      * and leaves it to the operator; we refuse at the statement, because the alternative is a
-     * virtual cluster that no server may serve (docs/decisions/0064).
+     * virtual cluster that no server may serve.
      *
      * @param tenants active version of each virtual cluster that is served, by name
      */

@@ -3,7 +3,7 @@
  * v24; nothing is taken from their grammar files. docs/sql.md lists the statements.
  *
  * Expressions are layered by precedence instead of left-recursive: each layer decides on one token,
- * so that parsing stays in the fast SLL mode, BETWEEN … AND included (docs/decisions/0030).
+ * so that parsing stays in the fast SLL mode, BETWEEN … AND included.
  * Identifiers and keywords do not distinguish case. Words of the rule nonReserved are keywords only
  * where the grammar expects them.
  */

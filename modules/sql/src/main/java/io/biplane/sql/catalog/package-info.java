@@ -24,7 +24,5 @@
  * <p>Thread and time: immutable values; no clock.
  *
  * <p>Sources: CockroachDB's design of descriptors and namespace ({@code pkg/sql/catalog}).
- *
- * <p>Decisions: docs/decisions/0033, docs/decisions/0166, docs/decisions/0353.
  */
 package io.biplane.sql.catalog;

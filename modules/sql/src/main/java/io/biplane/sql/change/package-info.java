@@ -13,6 +13,6 @@
  *
  * <p>Thread and time: the session's thread; no clock.
  *
- * <p>Decisions: docs/decisions/0166. Source: CockroachDB {@code pkg/sql/row}.
+ * <p>Source: CockroachDB {@code pkg/sql/row}.
  */
 package io.biplane.sql.change;

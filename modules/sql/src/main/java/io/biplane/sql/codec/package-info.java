@@ -13,7 +13,5 @@
  * their number.
  *
  * <p>Thread and time: pure functions; no time.
- *
- * <p>Decisions: docs/decisions/0161.
  */
 package io.biplane.sql.codec;

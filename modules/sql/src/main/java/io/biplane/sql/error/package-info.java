@@ -14,7 +14,5 @@
  *
  * <p>Sources: PostgreSQL 15 manual, appendix A (codes); message texts as a PostgreSQL 15 server and
  * CockroachDB v24 print them, so that drivers and tests that match on them keep working.
- *
- * <p>Decisions: docs/decisions/0162.
  */
 package io.biplane.sql.error;

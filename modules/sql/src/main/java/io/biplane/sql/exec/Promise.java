@@ -19,7 +19,7 @@ import java.util.function.Function;
  * ready promises needs no stack. Nothing here is synchronised.
  *
  * <p>Why not {@code CompletableFuture}: it runs dependents last-in-first-out, recurses over ready
- * chains, and its asynchronous variants leave for the common pool (docs/decisions/0031).
+ * chains, and its asynchronous variants leave for the common pool.
  *
  * <p>{@link SqlException} thrown by a callback fails the derived promise. Any other exception is a
  * bug and flies out of {@link #complete}.

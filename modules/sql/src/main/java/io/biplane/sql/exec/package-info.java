@@ -16,7 +16,5 @@
  * <p>Thread and time: the session's thread; no clock.
  *
  * <p>Sources: docs/reference/sql.md §2.4.
- *
- * <p>Decisions: docs/decisions/0031, docs/decisions/0032, docs/decisions/0149.
  */
 package io.biplane.sql.exec;

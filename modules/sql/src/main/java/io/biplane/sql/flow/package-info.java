@@ -22,8 +22,6 @@
  * <p>Thread and time: the session's thread; no clock.
  *
  * <p>Sources: CockroachDB's DistSQL RFC (20160421) and its flow registry; cockroach#100578, #120732
- * and #128283 on drains; docs/decisions/0034.
- *
- * <p>Decisions: docs/decisions/0034, docs/decisions/0161.
+ * and #128283 on drains.
  */
 package io.biplane.sql.flow;

@@ -18,7 +18,5 @@
  *
  * <p>Sources: PostgreSQL's generic plans ({@code plan_cache_mode}); "simple parameterization" of
  * SQL Server's query processing architecture guide.
- *
- * <p>Decisions: docs/decisions/0256.
  */
 package io.biplane.sql.generic;

@@ -13,8 +13,6 @@
  * reads is read through the same transaction, so that its commit validates it; groups and distinct
  * rows come in the order they were met, never in hash order.
  *
- * <p>Decisions: docs/decisions/0034, docs/decisions/0167, docs/decisions/0168.
- *
  * <p>Thread and time: the session's thread; no clock. The statement's own time comes in as a value.
  *
  * <p>Sources: Graefe, "Volcano" (1994), with batches and promises; docs/reference/sql.md §2.4.

@@ -16,7 +16,5 @@
  *
  * <p>Sources: PostgreSQL 15 manual, SQL command pages; CockroachDB v24 statement pages;
  * docs/reference/sql.md §2.2.
- *
- * <p>Decisions: docs/decisions/0030.
  */
 package io.biplane.sql.parse;

@@ -15,7 +15,5 @@
  * <p>Thread and time: that of the session that asks; no clock.
  *
  * <p>Sources: PostgreSQL 15 manual ch. 53 and 37, {@code src/include/catalog}.
- *
- * <p>Decisions: docs/decisions/0193.
  */
 package io.biplane.sql.pgcatalog;

@@ -16,8 +16,6 @@
  *
  * <p>Thread and time: pure; no clock.
  *
- * <p>Decisions: docs/decisions/0176.
- *
  * <p>Sources: docs/reference/sql.md §2.3; Ignite 3's key-value plans for the point access idea.
  */
 package io.biplane.sql.plan;

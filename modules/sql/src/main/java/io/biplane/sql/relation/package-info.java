@@ -15,7 +15,5 @@
  *
  * <p>Sources: Galindo-Legaria and Joshi, "Orthogonal Optimization of Subqueries and Aggregation",
  * SIGMOD 2001, for Apply.
- *
- * <p>Decisions: docs/decisions/0160.
  */
 package io.biplane.sql.relation;

@@ -22,7 +22,5 @@
  * <p>Sources: Galindo-Legaria and Joshi, "Orthogonal Optimization of Subqueries and Aggregation",
  * SIGMOD 2001 (Apply and its removal); Ganski and Wong, "Optimization of Nested SQL Queries
  * Revisited", SIGMOD 1987 (counts of nothing).
- *
- * <p>Decisions: docs/decisions/0160.
  */
 package io.biplane.sql.rewrite;

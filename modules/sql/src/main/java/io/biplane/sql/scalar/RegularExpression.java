@@ -19,7 +19,6 @@ import java.util.regex.MatchResult;
 /**
  * The operators {@code ~ !~ ~* !~*}: whether a part of a text matches. Patterns are those of RE2,
  * as in the modelled system: there are no back references, and nothing looks ahead or behind.
- * Decision: {@code docs/decisions/0415-answers-that-no-jvm-changes.md}.
  */
 public final class RegularExpression {
     /**

@@ -10,7 +10,5 @@
  * <p>Thread and time: the server's thread; no clock.
  *
  * <p>Source: CockroachDB {@code pkg/sql/sqlstats}.
- *
- * <p>Decisions: docs/decisions/0240.
  */
 package io.biplane.sql.statistics;

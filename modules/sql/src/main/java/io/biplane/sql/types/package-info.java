@@ -17,7 +17,5 @@
  *
  * <p>Sources: PostgreSQL 15 manual, chapters 8–10 and {@code pg_type}; CockroachDB
  * {@code pkg/util/encoding}; docs/reference/sql.md §2.6.
- *
- * <p>Decisions: docs/decisions/0165.
  */
 package io.biplane.sql.types;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Optional;
 
-/** What belongs to a transaction, and which tables it may use (docs/decisions/0357). */
+/** What belongs to a transaction, and which tables it may use. */
 class TransactionBordersTest {
     private final TestServer server = TestServer.over(MemoryKv.immediate());
     private final SqlSession session = server.session();

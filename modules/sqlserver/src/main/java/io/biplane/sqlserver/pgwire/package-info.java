@@ -15,7 +15,6 @@
  *
  * <p>Thread and time: the owner's thread; no clock.
  *
- * <p>Sources: PostgreSQL 15 manual ch. 55; docs/reference/virtual-clusters.md §8. Decisions:
- * docs/decisions/0188, docs/decisions/0189, docs/decisions/0191.
+ * <p>Sources: PostgreSQL 15 manual ch. 55; docs/reference/virtual-clusters.md §8.
  */
 package io.biplane.sqlserver.pgwire;

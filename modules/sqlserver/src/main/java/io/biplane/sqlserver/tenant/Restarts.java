@@ -9,8 +9,8 @@ import java.util.TreeMap;
  * How long a server that failed is left alone before it is started again: 500 ms, doubling with
  * each failure in a row up to 10 s. Our choice: the modelled system retries a server that does not
  * start with such a back-off (CockroachDB {@code serverController.startControlledServer}); a
- * failure of one that serves ends its whole process there, which is what restarting the node is for
- * (docs/decisions/0063).
+ * failure of one that serves ends its whole process there, which is what restarting the node is
+ * for.
  */
 final class Restarts {
     private static final long FIRST_MILLIS = 500;

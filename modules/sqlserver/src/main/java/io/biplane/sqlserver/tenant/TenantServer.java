@@ -50,8 +50,7 @@ import java.util.Optional;
  */
 public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Command> {
     /**
-     * How often own rows are read again. Our choice: rangefeeds, which tell at once, come later
-     * (docs/decisions/0062).
+     * How often own rows are read again. Our choice: rangefeeds, which tell at once, come later.
      */
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     /** How soon a failed read of own rows is tried again. */

@@ -24,7 +24,5 @@
  *
  * <p>Sources: docs/architecture.md; docs/reference/virtual-clusters.md §4;
  * docs/reference/operations.md §2 and §4.
- *
- * <p>Decisions: docs/decisions/0063, docs/decisions/0240, docs/decisions/0353.
  */
 package io.biplane.sqlserver.tenant;

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 
 /**
  * A SQL server's leases on the descriptors of tables, as its transactions see them. A schema change
- * waits for the leases on what it has replaced (docs/decisions/0353).
+ * waits for the leases on what it has replaced.
  */
 public interface DescriptorLeases {
     /** For who writes to no table. */

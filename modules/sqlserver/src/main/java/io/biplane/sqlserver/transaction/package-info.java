@@ -23,7 +23,5 @@
  *
  * <p>Sources: Kung and Robinson, "On Optimistic Methods for Concurrency Control" (1981);
  * CockroachDB's refresh and uncertainty interval (docs/reference/operations.md §8).
- *
- * <p>Decisions: docs/decisions/0061, docs/decisions/0353.
  */
 package io.biplane.sqlserver.transaction;

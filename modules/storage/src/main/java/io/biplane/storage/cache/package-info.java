@@ -13,7 +13,5 @@
  * <p>Thread and time: one cache is used by the one thread of its engine; it has no time.
  *
  * <p>Sources: CockroachDB's {@code --cache} and the block size of {@code pkg/storage}.
- *
- * <p>Decisions: docs/decisions/0230.
  */
 package io.biplane.storage.cache;

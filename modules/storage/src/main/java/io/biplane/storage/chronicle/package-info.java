@@ -5,12 +5,12 @@
  * <p>Entry type: {@link io.biplane.storage.chronicle.ChronicleEntries}. All rules that using a
  * Chronicle Map safely takes stand there, so that the engine and the journals above it need to know
  * none of them. {@link io.biplane.storage.chronicle.ReadCache} spares those above the second
- * reading of the same (docs/decisions/0093).
+ * reading of the same.
  *
  * <p>Left out: order (the map has none that may be relied on; the layers above keep their own
  * indexes), transactions over several entries (the engine writes a batch as one entry first; a
  * journal batch is one entry), use of one file by two processes (a lock beside it refuses the
- * second; docs/decisions/0110).
+ * second).
  *
  * <p>Invariants: no entry is put over another; a value that can be read was written whole; a map
  * not closed in order is made anew from its log before its first use.
@@ -20,7 +20,5 @@
  * Needs a JDK, not a JRE, and the JVM flags of the root pom.
  *
  * <p>Sources: Chronicle Map 2026.1 as measured.
- *
- * <p>Decisions: docs/decisions/0021, docs/decisions/0093, docs/decisions/0110, docs/decisions/0157.
  */
 package io.biplane.storage.chronicle;

@@ -25,8 +25,6 @@
  * way back.
  *
  * <p>Sources: the MVCC of CockroachDB's {@code pkg/storage} for the meaning of reads, refreshes and
- * garbage collection; docs/decisions/0020 and 0021 for the choices made here.
- *
- * <p>Decisions: docs/decisions/0020.
+ * garbage collection.
  */
 package io.biplane.storage.engine;

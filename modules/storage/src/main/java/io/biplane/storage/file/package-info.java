@@ -16,7 +16,5 @@
  * <p>Thread and time: see each type; no time.
  *
  * <p>Sources: fsync(2); Pillai et al., "All File Systems Are Not Created Equal" (OSDI 2014).
- *
- * <p>Decisions: docs/decisions/0155.
  */
 package io.biplane.storage.file;

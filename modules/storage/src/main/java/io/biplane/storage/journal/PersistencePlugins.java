@@ -22,7 +22,7 @@ import java.util.Map;
  *
  * <p>Beside the plugins it sets what makes Akka Persistence fit for virtual time: no
  * circuit-breaker timer, no replay filter, no recovery timer that fires, a bounded stash that fails
- * loudly. Source: measured, each with its reason, in docs/decisions/0023.
+ * loudly.
  */
 public final class PersistencePlugins {
     /** Form on the simulated disk of the host. */

@@ -17,8 +17,6 @@
  * only on the disk, whose sync a write waits for.
  *
  * <p>Sources: Akka 2.8 reference, "Building a storage backend for Akka Persistence", and the
- * journal and snapshot contracts as its compatibility kit tests them; docs/decisions/0022 and 0023.
- *
- * <p>Decisions: docs/decisions/0022, docs/decisions/0023, docs/decisions/0159.
+ * journal and snapshot contracts as its compatibility kit tests them.
  */
 package io.biplane.storage.journal;

@@ -19,7 +19,5 @@
  *
  * <p>Sources: Akka 2.8 reference, "Building a storage backend for Akka Persistence" (plugin actors
  * must not block) and "Blocking Needs Careful Management".
- *
- * <p>Decisions: docs/decisions/0111.
  */
 package io.biplane.storage.plugin;

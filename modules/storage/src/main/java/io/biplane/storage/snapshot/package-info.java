@@ -14,7 +14,5 @@
  * passes only on the disk.
  *
  * <p>Sources: Akka 2.8 reference, "Building a storage backend for Akka Persistence".
- *
- * <p>Decisions: docs/decisions/0022.
  */
 package io.biplane.storage.snapshot;

@@ -16,8 +16,5 @@
  * against {@code /health?ready=1} as CockroachDB's documentation sets them up. Left out: the
  * balancer's own capacity; established connections do not pass through its host (direct server
  * return), so it adds no latency to statements.
- *
- * <p>Decisions: docs/decisions/0071, docs/decisions/0072, docs/decisions/0124, docs/decisions/0125,
- * docs/decisions/0226.
  */
 package io.biplane.testbed.client;

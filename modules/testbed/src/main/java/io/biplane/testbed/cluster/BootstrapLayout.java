@@ -53,7 +53,7 @@ final class BootstrapLayout {
     /**
      * Borders of virtual clusters to come. A range never straddles a border, and ranges do not
      * split by themselves yet, so the borders of the next ones are there from the start: that many
-     * can be created, less one (docs/decisions/0065).
+     * can be created, less one.
      */
     static final int SPARE_TENANTS = 4;
 

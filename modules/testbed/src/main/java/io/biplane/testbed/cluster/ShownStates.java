@@ -16,8 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * What node liveness shows nodes to be: the view of one who learns each record as soon as any node
- * does. What nodes tell of each other will not do: one that is cut off sees all others lapse
- * (docs/decisions/0366).
+ * does. What nodes tell of each other will not do: one that is cut off sees all others lapse.
  */
 final class ShownStates {
     private final LongSupplier wallNanos;

@@ -16,7 +16,5 @@
  * listeners are called likewise.
  *
  * <p>Sources: docs/architecture.md.
- *
- * <p>Decisions: docs/decisions/0065, 0185.
  */
 package io.biplane.testbed.cluster;

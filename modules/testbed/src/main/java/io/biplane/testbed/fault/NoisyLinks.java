@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * Segments of some links that are late, arrive twice or are damaged, as rules of the network. A
- * share of 0 makes no rule and no draw. Sources: tc-netem(8); docs/decisions/0445.
+ * share of 0 makes no rule and no draw. Sources: tc-netem(8).
  */
 final class NoisyLinks {
     private final Noise noise;

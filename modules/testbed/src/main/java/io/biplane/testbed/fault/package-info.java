@@ -20,7 +20,5 @@
  *
  * <p>Thread and time: everything runs on the thread that runs the simulation, in its virtual time;
  * methods are control, not for actors.
- *
- * <p>Decisions: docs/decisions/0127, docs/decisions/0286.
  */
 package io.biplane.testbed.fault;

@@ -16,7 +16,5 @@
  * <p>Thread and time: the intruder is control; its client is an actor of the node's process.
  *
  * <p>Sources: docs/architecture.md (the wall); docs/reference/virtual-clusters.md §1.
- *
- * <p>Decisions: docs/decisions/0295.
  */
 package io.biplane.testbed.hostile;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * Watches that no node stores a version while a member runs a binary that does not know it: who has
  * stored one cannot go back. A process counts that has served since before the finalization was
- * first tried; a later one may come too late to be asked (docs/decisions/0360).
+ * first tried; a later one may come too late to be asked.
  */
 final class OlderBinaries {
     private final Supplier<Map<String, ClusterVersion>> members;

@@ -14,7 +14,5 @@
  * <p>Thread and time: called by the simulation's trace, while events happen.
  *
  * <p>Sources: docs/architecture.md (the wall); docs/reference/virtual-clusters.md §1.
- *
- * <p>Decisions: docs/decisions/0186, docs/decisions/0367.
  */
 package io.biplane.testbed.invariant;

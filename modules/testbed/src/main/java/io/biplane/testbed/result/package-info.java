@@ -11,7 +11,5 @@
  *
  * <p>Left out: scenario files, and what one expects of a run (package {@code runner.api}); how
  * anything looks (module {@code report}). Invariants: lists are in the order of time. Plain values.
- *
- * <p>Decisions: docs/decisions/0124.
  */
 package io.biplane.testbed.result;

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>Each read has a whole list, so a history would grow with the square of its time. As in Elle,
  * lists are retired: each client goes on to the next generation of them, farther from zero, after
- * so many of its operations. Decision: {@code docs/decisions/0418-long-runs.md}.
+ * so many of its operations.
  */
 public final class AppendWorkload implements Workload {
     /** Statements of a hundred that append. Source: Jepsen appends and reads evenly. */

@@ -59,7 +59,7 @@ public interface Workload {
     /**
      * A workload of the user's of which no operation needs an earlier one of its client, as a
      * payment needs the opening of its account. Shrinking may then leave out any of them; else only
-     * a client's last ones (docs/decisions/0407).
+     * a client's last ones.
      */
     interface Independent extends Workload {}
 }

@@ -10,7 +10,5 @@
  *
  * <p>Sources: {@code cockroach workload} kv and bank, whose statements and options are followed;
  * Jepsen's append.
- *
- * <p>Decisions: docs/decisions/0291.
  */
 package io.biplane.testbed.workload;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 
-/** A table is changed on n1 while n3, which has used it, is in trouble (docs/decisions/0353). */
+/** A table is changed on n1 while n3, which has used it, is in trouble. */
 class DescriptorLeasesTest {
     private static final String CREATE = "CREATE TABLE t (k INT8 PRIMARY KEY, v STRING)";
 

@@ -33,7 +33,7 @@ class IdleTrafficTest {
 
     /**
      * A node gossips with three peers a second, however many there are; each answers at most once,
-     * and is answered at most once. docs/decisions/0171 has the figures.
+     * and is answered at most once.
      */
     @ParameterizedTest
     @Tag("slow")

@@ -16,7 +16,5 @@
  * <p>Parts with problems are left out of later stages, so that one mistake is reported once. Left
  * out: YAML (package {@code syntax}), forms of values (package {@code types}). Pure: same tree,
  * seed and variant give the same scenario.
- *
- * <p>Decisions: docs/decisions/0052, docs/decisions/0185.
  */
 package io.biplane.scenario.language.bind;

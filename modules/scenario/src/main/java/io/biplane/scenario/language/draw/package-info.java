@@ -7,7 +7,5 @@
  *
  * <p>Left out: what a swarm changes in a file, and all checks of meaning (package {@code bind}).
  * Pure: the same tree and seed give the same tree.
- *
- * <p>Decisions: docs/decisions/0052.
  */
 package io.biplane.scenario.language.draw;

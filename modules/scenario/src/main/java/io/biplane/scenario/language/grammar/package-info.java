@@ -11,7 +11,5 @@
  * our choice, as said there.
  *
  * <p>Left out: reading and checking (package {@code bind}). Constants only, no state.
- *
- * <p>Decisions: docs/decisions/0050, docs/decisions/0175.
  */
 package io.biplane.scenario.language.grammar;

@@ -11,7 +11,5 @@
  * <p>Thread and time: immutable; no clock.
  *
  * <p>Sources: PostgreSQL 15 {@code pg_type}, {@code pg_cast}, {@code pg_operator}; manual §10.
- *
- * <p>Decisions: docs/decisions/0165.
  */
 package io.biplane.sql.types.registry;

@@ -9,7 +9,5 @@
  * <p>Thread and time: immutable; no clock.
  *
  * <p>Sources: PostgreSQL 15 manual §20.11.2.
- *
- * <p>Decisions: docs/decisions/0194.
  */
 package io.biplane.sql.types.style;

@@ -13,7 +13,5 @@
  *
  * <p>Pure functions of a history. Left out: rows against each other, which is what transactions of
  * an append load are for.
- *
- * <p>Decisions: docs/decisions/0293.
  */
 package io.biplane.testbed.verdict.records;
