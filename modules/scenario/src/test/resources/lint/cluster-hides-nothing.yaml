@@ -16,7 +16,7 @@ timeline:
   - at: 5s
     kill: { node: n9 }
   - at: 6s
-    crash_tenant: { virtual_cluster: mian, node: n99999999999 }
+    crash_sql_server: { virtual_cluster: mian, node: n99999999999 }
   - at: 7
     drain: { node: n8 }
   - after: nobody

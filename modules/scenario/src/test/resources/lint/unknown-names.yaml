@@ -19,7 +19,7 @@ timeline:
   - at: 25s
     isolate: region(us-west)
   - at: 30s
-    crash_tenant: { node: n1, virtual_cluster: second }
+    crash_sql_server: { node: n1, virtual_cluster: second }
   - after: drian-n9
     restart: n1
   - at: 35s

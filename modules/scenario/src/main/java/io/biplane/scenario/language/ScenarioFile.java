@@ -3,7 +3,6 @@ package io.biplane.scenario.language;
 import io.biplane.scenario.language.bind.ScenarioBinder;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.Forks;
-import io.biplane.scenario.language.grammar.OldWords;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Overlay;
@@ -126,7 +125,7 @@ public final class ScenarioFile {
             throw new InvalidScenario(syntax);
         }
         ReadContext context = new ReadContext(0);
-        Tree tree = OldWords.replaceIn(FlagValues.set(read.get(), overrides, context));
+        Tree tree = FlagValues.set(read.get(), overrides, context);
         long seed = overrides.seed().orElse(seed(tree));
         List<Variants.Of> variants = Variants.of(tree, context);
         ScenarioFile scenarioFile =

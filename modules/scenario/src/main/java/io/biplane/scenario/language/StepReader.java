@@ -1,7 +1,6 @@
 package io.biplane.scenario.language;
 
 import io.biplane.scenario.language.bind.ScenarioBinder;
-import io.biplane.scenario.language.grammar.OldWords;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
@@ -192,10 +191,8 @@ public final class StepReader {
                         run.name(), run.seed(), Variant.ONLY, List.of(Variant.ONLY)),
                 context,
                 Stream.concat(run.timeline().stream(), leftOut.stream()).toList());
-        Optional<Scenario> read = TreeReader.read(source, text, problems)
-                .map(OldWords::replaceIn)
-                .map(binder::expand)
-                .flatMap(binder::bind);
+        Optional<Scenario> read =
+                TreeReader.read(source, text, problems).map(binder::expand).flatMap(binder::bind);
         problems.addAll(context.problems());
         if (read.isEmpty() || !problems.isEmpty()) {
             throw new InvalidScenario(

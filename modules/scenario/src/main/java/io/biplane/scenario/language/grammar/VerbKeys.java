@@ -270,7 +270,7 @@ public final class VerbKeys {
     public static final VerbShape CRASH_SQL_SERVER = VerbShape.of(
             ProcessVerb.CrashSqlServer.FACTS,
             "Makes the SQL server of one virtual cluster on a node fail; its supervisor starts it "
-                    + "again. Its old name crash_tenant means the same.",
+                    + "again.",
             NODE,
             VIRTUAL_CLUSTER);
 

@@ -30,7 +30,7 @@ public final class JsonSchema {
         schema.put("title", "Biplane scenario");
         schema.put("description", ScenarioKeys.SCENARIO.doc());
         schema.put("$ref", "#/$defs/" + SCENARIO);
-        schema.put("$defs", OldWordsInSchema.with(definitions));
+        schema.put("$defs", definitions);
         StringWriter out = new StringWriter();
         try (JsonGenerator generator = new JsonFactory().createGenerator(out)) {
             DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
