@@ -15,7 +15,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
     static final String STORIES = "stories.md";
 
     private static final String ORIGIN =
-            "Written by `./biplane mutants`; [mutants.md](../mutants.md) says how to read it.";
+            "Written by `./biplane mutants`; `docs/validation.md` explains the method.";
     /** Of the bugs that make a property fire, so many are named. */
     private static final int NAMED_MAX = 3;
 

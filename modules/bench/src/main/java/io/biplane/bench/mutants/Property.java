@@ -7,6 +7,7 @@ import io.biplane.scenario.expect.LoadMetric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Something that Biplane can find broken. One that no planted bug makes fire may be blind.
@@ -79,8 +80,9 @@ record Property(String group, String name, Pattern failure) {
         return all().stream()
                 .filter(property -> property.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no property '" + name + "'; docs/mutants/table.md lists them"));
+                .orElseThrow(() -> new IllegalArgumentException("there is no property '" + name
+                        + "'; write one of: "
+                        + all().stream().map(Property::name).collect(Collectors.joining("; "))));
     }
 
     /** Those that are watched at every event end the run with a sentence. */

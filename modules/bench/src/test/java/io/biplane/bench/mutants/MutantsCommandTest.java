@@ -112,7 +112,7 @@ class MutantsCommandTest {
         Files.writeString(list, "area raft\n\nbug one\nfor p98\n");
         assertThat(runIn(root, "--list")).isEqualTo(4);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("planted-bugs.txt:4: there is no property 'p98'");
+                .contains("planted-bugs.txt:4: there is no property 'p98'", "; p99;");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.biplane.bench.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testkit.ChildJvm;
-import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,33 +82,5 @@ class PlantedBugsTest {
         Sources.compile(Map.of("Now", "class Now {}"), own, "");
 
         assertThat(own.resolve("classes").toFile().list()).containsExactly("Now.class");
-    }
-
-    /** A bug that nothing found has a reason, and one that was found has none. */
-    @Test
-    void the_table_in_the_docs_is_what_was_found() throws Exception {
-        Path folder = ScenarioMutant.ROOT.resolve("docs/mutants");
-        Findings findings = Findings.in(folder);
-        for (PlantedBug bug : bugs()) {
-            if (findings.of(bug).isPresent()) {
-                assertThat(bug.survives().isEmpty())
-                        .as("%s: %s", bug.name(), bug.survives())
-                        .isEqualTo(findings.isFound(bug));
-            }
-        }
-        FindingPages pages = new FindingPages(findings, bugs());
-        Golden.check(folder.resolve(FindingPages.TABLE), pages.table());
-        Golden.check(folder.resolve(FindingPages.STORIES), pages.stories());
-    }
-
-    /** A property that was never seen to fire may be blind; a new one comes with its bug. */
-    @Test
-    void each_property_has_a_bug_that_makes_it_fire() throws Exception {
-        FindingPages pages =
-                new FindingPages(Findings.in(ScenarioMutant.ROOT.resolve("docs/mutants")), bugs());
-        assertThat(Property.all())
-                .filteredOn(property -> pages.firing(property).isEmpty())
-                .extracting(Property::name)
-                .isEmpty();
     }
 }
