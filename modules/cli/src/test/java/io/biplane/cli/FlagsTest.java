@@ -66,7 +66,8 @@ class FlagsTest {
 
     @Test
     void when_theRateRampsUp_then_fewOperationsAreDueAtFirst() throws Exception {
-        String out = run(session(), 0, "--ramp", "3s", "--faults", "none").out();
+        String out =
+                run(session(), 0, "--ramp", "3s", "--faults", "none", "--rows").out();
 
         // The rate rises from 0 to 50/s over 3 s: 8 operations in the first second, 42 in the last.
         assertThat(opsOf(out, "1.0s")).isBetween(6.0, 9.0);
@@ -85,13 +86,15 @@ class FlagsTest {
 
     @Test
     void when_faultsAreNamed_then_onlyTheyHappenAndWhatDependsOnOthersIsLeftOut() throws Exception {
-        String none = run(session(), 0, "--faults", "none").out();
+        String none = run(session(), 0, "--faults", "none", "--rows", "--summary=full")
+                .out();
         assertThat(none)
                 .contains("# 2 steps of the timeline and 2 expectations are left out")
                 .contains("--faults none")
                 .doesNotContain("---", "sometimes drained");
 
-        String drain = run(session(), 0, "--nemesis", "drain").out();
+        String drain = run(session(), 0, "--nemesis", "drain", "--rows", "--summary=full")
+                .out();
         assertThat(drain)
                 .contains("fault drain n3", "kv.errors = 0 during leave")
                 .doesNotContain("restart n3");
@@ -134,6 +137,19 @@ class FlagsTest {
     }
 
     @Test
+    void when_noFlagIsGiven_then_theOutputIsAShortSummaryWithoutRows() throws Exception {
+        List<String> lines = run(session(), 0).out().lines().toList();
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(40);
+        assertThat(lines.get(0)).startsWith("small  seed=1  3 nodes  horizon 5.0s  build ");
+        assertThat(lines.get(2))
+                .matches("Drained n3 in .* with no errors\\. \\w+ peaked at .*s\\.");
+        assertThat(String.join("\n", lines))
+                .containsSubsequence("STEPS", "restart n3", "CLIENTS", "PASSED", "report.html")
+                .doesNotContain("ops/sec", "PHASES");
+    }
+
+    @Test
     void when_theSummaryIsCompact_then_phasesAndCausesAreLeftOut() throws Exception {
         assertThat(run(session(), 0, "--summary", "compact").out())
                 .contains("CHECKS", "THRESHOLDS", "PASSED")
@@ -145,7 +161,7 @@ class FlagsTest {
 
     @Test
     void when_rowsAreFurtherApart_then_onlyTheConsoleChanges() throws Exception {
-        Session often = run(session(), 0);
+        Session often = run(session(), 0, "--rows");
         Path first = folder.resolve("store/latest").toRealPath();
         Session seldom = run(session(), 0, "--display-every", "1500ms");
         Path second = folder.resolve("store/latest").toRealPath();
@@ -178,12 +194,12 @@ class FlagsTest {
     @Test
     @Tag("slow")
     void when_itIsQuiet_then_noRowIsPrinted_and_verbose_then_changesOfStateAre() throws Exception {
-        assertThat(run(session(), 0, "-q").out())
+        assertThat(run(session(), 0, "--rows", "-q").out())
                 .doesNotContain("ops/sec(inst)", "---")
                 .contains("PASSED");
         assertThat(run(session(), 0, "-v").out())
                 .containsPattern(" 1\\.\\d{6}s  n3 +drain\\.phase .*phase=");
-        assertThat(run(session(), 0).out()).doesNotContain("drain.phase");
+        assertThat(run(session(), 0, "--rows").out()).doesNotContain("drain.phase");
     }
 
     @Test

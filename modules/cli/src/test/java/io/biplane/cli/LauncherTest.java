@@ -219,6 +219,16 @@ class LauncherTest {
     }
 
     @Test
+    void when_javaWouldWarnAboutUnsafe_then_itIsAllowed_andOlderJavaGetsNoSuchFlag()
+            throws Exception {
+        String flag = "--sun-misc-unsafe-memory-access=allow";
+        release("JAVA_VERSION=\"25.0.3\"\n");
+        assertThat(launch(Map.of(), "run", "x.yaml")).containsSubsequence(flag, "-jar");
+        release("JAVA_VERSION=\"22.0.2\"\n");
+        assertThat(launch(Map.of(), "run", "x.yaml")).doesNotContain(flag);
+    }
+
+    @Test
     void when_theJdkSaysWhichItIs_then_itIsNotStartedToBeAsked() throws Exception {
         javaThatIsNotAsked();
         release("IMPLEMENTOR=\"Somebody\"\nJAVA_VERSION=\"21.0.2\"\n");

@@ -51,7 +51,8 @@ class RunTest {
     @Test
     void when_everythingHolds_then_theFolderIsCompleteAndAReplayHasTheSameTrace() throws Exception {
         Session first = session();
-        assertThat(first.run("run", scenario("1s").toString(), "--seed", "3"))
+        assertThat(first.run(
+                        "run", scenario("1s").toString(), "--seed=3", "--rows", "--summary=full"))
                 .as(first.err())
                 .isEqualTo(0);
         Path run = folder.resolve("store/small/20261123T100000.000Z-s3");
@@ -385,7 +386,9 @@ class RunTest {
                 """);
         Session session = session();
 
-        assertThat(session.run("run", file.toString(), "-q")).as(session.err()).isZero();
+        assertThat(session.run("run", file.toString(), "--summary=full"))
+                .as(session.err())
+                .isZero();
 
         String phases = session.out().split("PHASES")[1].split("CAUSES")[0];
         assertThat(phases.lines().filter(line -> line.contains("s to "))).hasSize(40);
@@ -411,7 +414,9 @@ class RunTest {
                 """);
         Session session = session();
 
-        assertThat(session.run("run", file.toString(), "-q")).as(session.err()).isZero();
+        assertThat(session.run("run", file.toString(), "--summary=full"))
+                .as(session.err())
+                .isZero();
 
         assertThat(session.out())
                 .containsPattern("(?:    lease .*\n){6}    and \\d+ more that moved");

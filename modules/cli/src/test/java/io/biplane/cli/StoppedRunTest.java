@@ -81,7 +81,7 @@ public class StoppedRunTest {
 
     @Test
     void a_broken_invariant_is_a_failed_run_with_its_history_and_reports() throws Exception {
-        String told = told(1, "run", file("dark", "horizon: 5s\n"), "--seed=1");
+        String told = told(1, "run", file("dark", "horizon: 5s\n"), "--seed=1", "--summary=full");
 
         assertThat(told)
                 .containsPattern("invariant +DurableStaysDurable: .* \\(in the Raft group of"
@@ -387,7 +387,7 @@ public class StoppedRunTest {
                 .toString();
         ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
 
-        assertThat(told(real, 1, "run", file, "--seed=1"))
+        assertThat(told(real, 1, "run", file, "--seed=1", "--summary=full"))
                 .containsPattern("exception +Idle: next threw NoSuchElementException at ")
                 .doesNotContain("invariant", "simulator");
         assertThat(told(real, 1, "run", file, "--seeds=1..2", "--jobs=1"))

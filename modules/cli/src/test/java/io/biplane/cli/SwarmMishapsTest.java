@@ -797,7 +797,9 @@ class SwarmMishapsTest {
                 TINY
                         + "buggify: proposal.twice, raft.small_messages\ndecisions: [buggify=0, buggify.proposal.twice/0=1, buggify.raft.small_messages/0=1]\n");
         Session run = session(new Session(), seed -> {});
-        assertThat(run.run("run", file)).as(run.out() + run.err()).isZero();
+        assertThat(run.run("run", file, "--summary=full"))
+                .as(run.out() + run.err())
+                .isZero();
         assertThat(run.out()).contains("proposal.twice 1");
 
         assertThat(told(

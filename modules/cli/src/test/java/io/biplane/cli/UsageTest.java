@@ -251,7 +251,8 @@ class UsageTest {
                 """);
         session.with("BIPLANE_OUT", folder.resolve("store").toString());
 
-        assertThat(session.runIn(folder, "run ./a.yaml --annotate github")).isEqualTo(3);
+        assertThat(session.runIn(folder, "run ./a.yaml --annotate github --summary full"))
+                .isEqualTo(3);
         assertThat(session.out())
                 .containsPattern("during long kv read +[0-9][^-\n]+, 0 +[0-9][^-\n]+, 0\n")
                 .containsPattern("::error .*::undecided: pause=n2, step never never fired");

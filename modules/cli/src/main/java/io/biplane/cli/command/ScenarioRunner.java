@@ -8,6 +8,7 @@ import io.biplane.cli.store.Checkpoints;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.report.console.Annotations;
 import io.biplane.report.console.LiveConsole;
+import io.biplane.report.console.ShortSummary;
 import io.biplane.report.console.Style;
 import io.biplane.report.console.Summary;
 import io.biplane.runner.api.CheckResult;
@@ -142,7 +143,8 @@ final class ScenarioRunner {
                 environment.now().get(),
                 "start " + header.replayCommand() + " build " + header.buildId());
         long startedAt = environment.nanos().getAsLong();
-        LiveConsole console = new LiveConsole(environment.out(), flags.console(environment, style));
+        LiveConsole console =
+                new LiveConsole(environment.out(), flags.consoleOfRun(environment, style));
         RunObserver observer = flags.isJson() ? RunObserver.NONE : console;
         RunResult result;
         try {
@@ -257,8 +259,13 @@ final class ScenarioRunner {
                 environment.out().print(read(results));
             }
         } else if (!flags.hasJsonRows()) {
-            Summary summary = new Summary(style, flags.isFull(), console::line);
-            summary.print(result);
+            RunFlags.Amount amount = flags.summary(RunFlags.Amount.SHORT);
+            Summary summary = new Summary(style, amount == RunFlags.Amount.FULL, console::line);
+            if (amount == RunFlags.Amount.SHORT) {
+                ShortSummary.of(result, style).forEach(console::line);
+            } else {
+                summary.print(result);
+            }
             summary.end(result, report, replay, wallNanos);
             if (result.stops().contains(CheckResult.Kind.INVARIANT) || hasBrokenPromise(result)) {
                 console.line("  explain biplane explain " + folder.path());

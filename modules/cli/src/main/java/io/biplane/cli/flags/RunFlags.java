@@ -32,34 +32,38 @@ public final class RunFlags {
 
     @Option(
             names = "--summary",
-            paramLabel = "compact|full",
-            defaultValue = "full",
-            description = "compact leaves totals, phases and causes out.")
-    private Amount summary;
+            paramLabel = "short|compact|full",
+            description =
+                    "short fits one screen. compact lists every check and threshold. full adds"
+                            + " totals, phases and causes. Default: short, or full with --seeds.")
+    private Optional<Amount> summary = Optional.empty();
+
+    @Option(
+            names = "--rows",
+            description = "Print throughput and latency for each virtual second during the run.")
+    private boolean rows;
 
     @Option(
             names = "--display-every",
             paramLabel = "TIME",
-            defaultValue = "1s",
-            description = "Virtual time between two rows.")
-    private String displayEvery;
+            description = "Virtual time between two rows. Implies --rows. Default: 1s.")
+    private Optional<String> displayEvery = Optional.empty();
 
     @Option(
             names = "--display-format",
             paramLabel = "simple|incremental-json",
-            defaultValue = "simple",
-            description = "How rows are printed.")
-    private String displayFormat;
+            description = "Format of the rows. Implies --rows. Default: simple.")
+    private Optional<String> displayFormat = Optional.empty();
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "No rows; summary and verdict only.")
+            description = "Print no rows, whatever other flags ask for.")
     private boolean quiet;
 
     @Option(
             names = {"-v", "--verbose"},
             description =
-                    "Changes of the cluster's state among the rows: leases, sessions, drains.")
+                    "Print state changes (leases, sessions, drains) between the rows. Implies --rows.")
     private boolean verbose;
 
     @Option(names = "--no-progress", description = "No progress line on the terminal.")
@@ -84,6 +88,7 @@ public final class RunFlags {
 
     /** Amounts of summary. */
     public enum Amount {
+        SHORT,
         COMPACT,
         FULL
     }
@@ -96,17 +101,22 @@ public final class RunFlags {
         return format == Format.JSON;
     }
 
-    public boolean isFull() {
-        return summary == Amount.FULL;
+    /** The amount asked for, or the command's default. */
+    public Amount summary(Amount usual) {
+        return summary.orElse(usual);
+    }
+
+    private String displayFormat() {
+        return displayFormat.orElse("simple");
     }
 
     public boolean hasJsonRows() {
-        return displayFormat.equalsIgnoreCase("incremental-json");
+        return displayFormat().equalsIgnoreCase("incremental-json");
     }
 
     public long displayEveryNanos() {
         try {
-            long nanos = DurationText.parse(displayEvery);
+            long nanos = DurationText.parse(displayEvery.orElse("1s"));
             if (nanos > 0) {
                 return nanos;
             }
@@ -147,11 +157,24 @@ public final class RunFlags {
         }
     }
 
+    /** For a single run, which prints rows only on request. */
+    public LiveConsole.Options consoleOfRun(CliEnvironment environment, Style style) {
+        return console(
+                environment,
+                style,
+                rows || verbose || displayEvery.isPresent() || displayFormat.isPresent());
+    }
+
+    /** For many seeds and for an inspection, whose rows are the result. */
     public LiveConsole.Options console(CliEnvironment environment, Style style) {
-        String wanted = displayFormat.toLowerCase(Locale.ROOT);
+        return console(environment, style, true);
+    }
+
+    private LiveConsole.Options console(CliEnvironment environment, Style style, boolean hasRows) {
+        String wanted = displayFormat().toLowerCase(Locale.ROOT);
         if (!wanted.equals("simple") && !wanted.equals("incremental-json")) {
-            throw CommandFailure.usage(
-                    "--display-format is simple or incremental-json, not '" + displayFormat + "'");
+            throw CommandFailure.usage("--display-format is simple or incremental-json, not '"
+                    + displayFormat() + "'");
         }
         boolean terminal = environment.isTerminal(2)
                 && !environment.isBuildServer()
@@ -160,6 +183,6 @@ public final class RunFlags {
         Optional<PrintStream> progress =
                 terminal ? Optional.of(environment.err()) : Optional.empty();
         return new LiveConsole.Options(
-                style, !quiet && !isJson(), hasJsonRows(), verbose, progress);
+                style, hasRows && !quiet && !isJson(), hasJsonRows(), verbose, progress);
     }
 }

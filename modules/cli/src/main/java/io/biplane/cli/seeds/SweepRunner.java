@@ -162,7 +162,7 @@ public final class SweepRunner {
         if (flags.isJson()) {
             environment.out().print(SweepFiles.summary(sweep));
         } else {
-            console.summary(sweep, flags.isFull());
+            console.summary(sweep, flags.summary(RunFlags.Amount.FULL) == RunFlags.Amount.FULL);
             console.end(sweep, report.map(Path::toString), wallNanos);
         }
         if (isAnnotating) {

@@ -101,7 +101,7 @@ class GreenForNothingTest {
 
         run("run ./a.yaml");
 
-        assertThat(session.out().lines().filter(line -> line.contains("took the same course")))
+        assertThat(session.out().lines().filter(line -> line.contains("ran exactly as")))
                 .hasSize(2);
     }
 

@@ -56,6 +56,14 @@ final class Verdicts {
         }
         Path run = folder.resolve("store/latest").toRealPath();
         List<String> complaints = new ArrayList<>(missing(run, OF_A_RUN));
+        // Paths and commands are printed whole.
+        List<String> printed = session.out().lines().toList();
+        if (printed.size() > 40
+                || printed.stream()
+                        .anyMatch(line -> line.length() > 120
+                                && !line.matches("  (report|replay|explain) .*"))) {
+            complaints.add("the summary does not fit 40 lines of 120 columns:\n" + session.out());
+        }
         for (VariantResult variant : results.get(0).variants()) {
             // The folder of the only variant is that of the run.
             Path own = run.resolve(variant.variant().fileName());

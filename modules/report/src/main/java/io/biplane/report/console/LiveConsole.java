@@ -14,6 +14,7 @@ import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Tick;
 
 import java.io.PrintStream;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,13 +96,13 @@ public final class LiveConsole implements RunObserver {
         if (options.json()) {
             return;
         }
-        line(header(header.first(), header.buildId()));
+        line(options.rows() ? header(header.first(), header.buildId()) : shortHeader(header));
         omitted(header);
         boolean open = header.first().loads().stream()
                 .anyMatch(load -> load.arrivals().model() == Arrivals.Model.OPEN);
         boolean closed = header.first().loads().stream()
                 .anyMatch(load -> load.arrivals().model() == Arrivals.Model.CLOSED);
-        if (open) {
+        if (open && options.rows()) {
             line(options.style()
                     .dim("# latency counts from when an operation was due (open model)"));
         }
@@ -114,16 +115,37 @@ public final class LiveConsole implements RunObserver {
 
     /** A run that is not what the file says has to say so. */
     private void omitted(RunHeader header) {
-        for (Scenario scenario : header.scenarios()) {
-            if (scenario.omitted().steps().size() + scenario.omitted().expectations() > 0) {
-                String label = scenario.variant().label();
-                line(options.style()
-                        .dim("# " + (label.isEmpty() ? "" : label + ": ")
-                                + scenario.omitted().steps().size() + " steps of the timeline and "
-                                + scenario.omitted().expectations()
-                                + " expectations are left out"));
-            }
+        IntSummaryStatistics steps = header.scenarios().stream()
+                .mapToInt(scenario -> scenario.omitted().steps().size())
+                .summaryStatistics();
+        IntSummaryStatistics expectations = header.scenarios().stream()
+                .mapToInt(scenario -> scenario.omitted().expectations())
+                .summaryStatistics();
+        if (steps.getMax() + expectations.getMax() > 0) {
+            line(options.style()
+                    .dim("# " + perVariant(steps) + " steps of the timeline and "
+                            + perVariant(expectations) + " expectations are left out"));
         }
+    }
+
+    private static String perVariant(IntSummaryStatistics counts) {
+        return (counts.getMin() == counts.getMax() ? "" : counts.getMin() + " to ")
+                + counts.getMax();
+    }
+
+    private String shortHeader(RunHeader header) {
+        Scenario scenario = header.first();
+        int nodes = scenario.clusters().stream()
+                .mapToInt(cluster -> cluster.founders().size())
+                .sum();
+        String rest = Rows.format(
+                "  seed=%d  %d %s  horizon %s  build %s",
+                scenario.seed(),
+                nodes,
+                nodes == 1 ? "node" : "nodes",
+                Rows.time(scenario.horizonNanos()),
+                header.buildId());
+        return Screen.clip(options.style().plain(scenario.name()), Screen.COLUMNS / 3) + rest;
     }
 
     private String header(Scenario scenario, String buildId) {

@@ -85,22 +85,23 @@ public final class Summary {
         }
         if (result.variants().size() > 1) {
             sideBySide(result);
-            alike(result);
+            identicalVariants(result).forEach(text -> line("    " + style.plain(text)));
         }
     }
 
     /** Else it reads as a finding that what is compared does not matter, though it never acted. */
-    private void alike(RunResult result) {
+    static List<String> identicalVariants(RunResult result) {
+        List<String> notes = new ArrayList<>();
         Map<String, String> first = new TreeMap<>();
         for (VariantResult variant : result.variants()) {
             String label = variant.variant().label();
             String same = first.putIfAbsent(variant.trace().digest(), label);
             if (same != null && result.stops().isEmpty()) {
-                line("    "
-                        + style.plain(label + " took the same course as " + same
-                                + ", event by event: the clusters met no difference"));
+                notes.add(label + " ran exactly as " + same
+                        + " did, event by event: the compared value had no effect");
             }
         }
+        return notes;
     }
 
     /**
@@ -115,14 +116,18 @@ public final class Summary {
                 .mapToLong(variant -> variant.trace().endedAtNanos())
                 .sum();
         line("");
-        line(Rows.format(
-                "  %s  %s  seed=%d   virtual %s in %s wall   trace %s",
-                style.verdict(result.verdict()),
-                result.header().first().name(),
+        String run = Rows.format(
+                "  %s  seed=%d   virtual %s in %s wall",
+                style.plain(result.header().first().name()),
                 result.header().first().seed(),
                 Rows.time(virtualNanos),
-                Rows.time(wallNanos),
-                String.join(",", result.digests())));
+                Rows.time(wallNanos));
+        // The digests of many variants do not fit a line; replay.txt has them all.
+        String trace = "   trace " + String.join(",", result.digests());
+        int free = Screen.COLUMNS - ("  " + result.verdict()).length();
+        boolean hasTrace = full || (run + trace).length() <= free;
+        line("  " + style.verdict(result.verdict())
+                + (hasTrace ? run + trace : Screen.clip(run, free)));
         report.ifPresent(path -> line("  report  " + path));
         line("  replay  " + replay);
     }
@@ -345,19 +350,27 @@ public final class Summary {
                 + (outcome == Outcome.HELD ? "" : "  " + style.dim(position)));
     }
 
-    /**
-     * Steps that did not happen as written; firings of one step that chance gave nothing to do are
-     * counted.
-     */
     private void steps(VariantResult variant) {
-        List<StepOutcome> missed = variant.findings().steps().stream()
-                .filter(step -> !step.isAsWritten())
-                .toList();
-        if (missed.isEmpty()) {
-            return;
+        Map<String, String> missed = missedSteps(variant.findings().steps());
+        if (!missed.isEmpty()) {
+            block("STEPS NOT AS WRITTEN");
+            missed.forEach((text, position) ->
+                    line("    " + style.plain(text) + "  " + style.dim(position)));
         }
-        block("STEPS NOT AS WRITTEN");
-        missed.stream().filter(step -> !step.isDrawn()).forEach(step -> missed(step, step.step()));
+    }
+
+    /**
+     * Steps that did not happen as written, each with its position in the file; firings of one step
+     * that chance gave nothing to do are counted.
+     */
+    static Map<String, String> missedSteps(List<StepOutcome> steps) {
+        Map<String, String> positions = new LinkedHashMap<>();
+        List<StepOutcome> missed =
+                steps.stream().filter(step -> !step.isAsWritten()).toList();
+        missed.stream()
+                .filter(step -> !step.isDrawn())
+                .forEach(step ->
+                        positions.put(missed(step, step.step()), step.position().toString()));
         Map<String, List<StepOutcome>> drawn = missed.stream()
                 .filter(StepOutcome::isDrawn)
                 .collect(Collectors.groupingBy(
@@ -366,20 +379,19 @@ public final class Summary {
                         Collectors.toList()));
         drawn.values().forEach(same -> {
             StepOutcome first = same.get(0);
-            missed(
-                    first,
-                    same.size() == 1
-                            ? first.step()
-                            : first.group() + " " + same.size() + " times, first");
+            String who = same.size() == 1
+                    ? first.step()
+                    : first.group() + " " + same.size() + " times, first";
+            positions.put(missed(first, who), first.position().toString());
         });
+        return positions;
     }
 
-    private void missed(StepOutcome step, String who) {
+    private static String missed(StepOutcome step, String who) {
         String when = step.atNanos().isPresent()
                 ? Rows.format(" at %.1fs", Rows.seconds(step.atNanos().getAsLong()))
                 : "";
-        line("    " + style.plain(who + when + ": " + step.ending().words() + ", " + step.detail())
-                + "  " + style.dim(step.position().toString()));
+        return who + when + ": " + step.ending().words() + ", " + step.detail();
     }
 
     private void notes(VariantResult variant) {

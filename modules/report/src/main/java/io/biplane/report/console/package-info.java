@@ -2,7 +2,8 @@
  * What a run prints: rows while it goes on, tables and verdict at its end, in the formats that
  * users of CockroachDB's workload tool and of k6 know.
  *
- * <p>Entry types: {@link io.biplane.report.console.LiveConsole} (a {@code RunObserver}) and
+ * <p>Entry types: {@link io.biplane.report.console.LiveConsole} (a {@code RunObserver}),
+ * {@link io.biplane.report.console.ShortSummary} (the default) and
  * {@link io.biplane.report.console.Summary}. {@link io.biplane.report.console.Style} decides colour
  * and symbols and is the only class that knows escape codes.
  *

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs for tests of pages to look at. */
-final class Runs {
+public final class Runs {
     private Runs() {}
 
     /** Of a file's text with seed 1, with all that pictures need. */
-    static RunResult of(String name, String text, Path folder) throws Exception {
+    public static RunResult of(String name, String text, Path folder) throws Exception {
         ScenarioFile file = ScenarioFile.parse(name, text, Overrides.NONE);
         RunHeader header = new RunHeader(file.scenarios(1), name, "test", List.of());
         return new BiplaneEngine()

@@ -1,0 +1,157 @@
+package io.biplane.report.outline;
+
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.Variant;
+import io.biplane.scenario.model.WorkloadSpec;
+import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.OperationTotal;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * The opening words of a summary and of a report: the first step and its duration, the clients'
+ * errors, and the worst latency per variant.
+ *
+ * <p>For example: "Drained n3 in 2.2 s with no errors. Full scans peaked at 49 ms with
+ * virtualization and 8 ms without." The step is that of the first variant. Errors and latencies are
+ * those of the whole run, as {@link ClientFigures} counts them.
+ */
+public final class Headline {
+    /** With more variants than this, only the lowest and the highest value are named. */
+    private static final int VARIANTS_NAMED_MAX = 3;
+
+    private final RunResult result;
+
+    private record Value(Variant variant, long amount) {}
+
+    private Headline(RunResult result) {
+        this.result = result;
+    }
+
+    /** The text, without line breaks. */
+    public static String of(RunResult result) {
+        if (result.variants().isEmpty()) {
+            return "The run ended before the cluster was set up.";
+        }
+        Headline headline = new Headline(result);
+        return headline.step() + headline.errors() + "." + headline.peak();
+    }
+
+    private String step() {
+        VariantResult first = result.variants().get(0);
+        Optional<FaultWindow> step = first.changingSteps().stream().findFirst();
+        if (step.isEmpty()) {
+            return "Ran for " + Durations.seconds(first.trace().endedAtNanos());
+        }
+        boolean isAsWritten = first.findings().steps().stream()
+                .filter(outcome -> outcome.step().equals(step.get().step()))
+                .allMatch(outcome -> outcome.isAsWritten() || isCutOff(outcome.ending()));
+        return StepPhrase.of(step.get(), isAsWritten);
+    }
+
+    /** The duration already says that the run ended first. */
+    private static boolean isCutOff(StepOutcome.Ending ending) {
+        return ending == StepOutcome.Ending.CUT_OFF;
+    }
+
+    private String errors() {
+        boolean hasOperations = result.variants().stream()
+                .flatMap(variant -> variant.traffic().operations().stream())
+                .anyMatch(total -> total.ok() + total.errors() > 0);
+        if (!hasOperations) {
+            return " with no client operations";
+        }
+        List<Value> errors = result.variants().stream()
+                .map(variant -> new Value(
+                        variant.variant(),
+                        variant.traffic().operations().stream()
+                                .mapToLong(OperationTotal::errors)
+                                .sum()))
+                .toList();
+        // A later step may have caused the errors, so they get a clause of their own.
+        return errors.stream().allMatch(value -> value.amount() == 0)
+                ? " with no errors"
+                : " and clients saw " + perVariant(errors, Headline::errorCount);
+    }
+
+    private static String errorCount(long count) {
+        return count == 0 ? "no errors" : count + (count == 1 ? " error" : " errors");
+    }
+
+    /** Of the operation that was slowest in any variant. */
+    private String peak() {
+        Optional<RawSample> worst = result.variants().stream()
+                .flatMap(variant -> variant.traffic().operations().stream()
+                        .flatMap(total -> ClientFigures.of(variant, total).slowest().stream()))
+                .max(Comparator.comparingLong(RawSample::responseNanos));
+        if (worst.isEmpty()) {
+            return "";
+        }
+        List<Value> peaks = new ArrayList<>();
+        for (VariantResult variant : result.variants()) {
+            variant.traffic().operations().stream()
+                    .filter(total -> total.load().equals(worst.get().load())
+                            && total.operation().equals(worst.get().operation()))
+                    .flatMap(total -> ClientFigures.of(variant, total).slowest().stream())
+                    .forEach(peak -> peaks.add(new Value(variant.variant(), peak.responseNanos())));
+        }
+        return " " + operations(worst.get()) + " peaked at " + perVariant(peaks, Durations::rounded)
+                + ".";
+    }
+
+    private String operations(RawSample sample) {
+        Scenario scenario = result.header().first();
+        boolean isKv = scenario.load(sample.load())
+                .filter(load -> load.workload() instanceof WorkloadSpec.Kv)
+                .isPresent();
+        String name = switch (sample.operation()) {
+            case "read" -> "Reads";
+            case "write" -> "Writes";
+            case "transfer" -> "Transfers";
+            default ->
+                isKv && sample.operation().equals("span")
+                        ? "Full scans"
+                        : "\"" + sample.operation() + "\" operations";
+        };
+        return scenario.loads().size() > 1 ? name + " of load " + sample.load() : name;
+    }
+
+    private String perVariant(List<Value> values, LongFunction<String> text) {
+        if (result.variants().size() == 1) {
+            return text.apply(values.get(0).amount());
+        }
+        if (values.size() == 2
+                && isOnly(values.get(0), "virtualized=true")
+                && isOnly(values.get(1), "virtualized=false")) {
+            return text.apply(values.get(0).amount()) + " with virtualization and "
+                    + text.apply(values.get(1).amount()) + " without";
+        }
+        if (values.size() > VARIANTS_NAMED_MAX) {
+            List<Value> sorted = values.stream()
+                    .sorted(Comparator.comparingLong(Value::amount))
+                    .toList();
+            return "between " + with(sorted.get(0), text) + " and "
+                    + with(sorted.get(sorted.size() - 1), text);
+        }
+        List<String> parts = values.stream().map(value -> with(value, text)).toList();
+        int last = parts.size() - 1;
+        return (last == 0 ? "" : String.join(", ", parts.subList(0, last)) + " and ")
+                + parts.get(last);
+    }
+
+    private static boolean isOnly(Value value, String choice) {
+        return value.variant().label().equals(choice);
+    }
+
+    private static String with(Value value, LongFunction<String> text) {
+        return text.apply(value.amount()) + " with " + value.variant().label();
+    }
+}
