@@ -150,7 +150,7 @@
             <proc>none</proc>
             <generatedSourcesDirectory>${compiler.generated}</generatedSourcesDirectory>
             <compilerArgs>
-              <!-- Text joined by a call site of its own costs a millisecond at its first use (docs/start-up.md). -->
+              <!-- Text joined by a call site of its own costs a millisecond at its first use. -->
               <arg>-XDstringConcat=inline</arg>
               <!-- Not: resources that are opened for their closing alone, annotations without a processor, class paths. -->
               <arg>-Xlint:all,-try,-processing,-path,-options,-classfile</arg>

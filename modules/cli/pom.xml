@@ -61,7 +61,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What makes each start faster, and lets a Java without a compiler run it (docs/start-up.md). -->
+        <!-- What makes each start faster, and lets a Java without a compiler run it (docs/getting-started.md). -->
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The step of the GitHub action beside it: chooses seeds, runs 'biplane swarm', tells what came out (docs/ci.md).
+# The step of the GitHub action beside it: chooses seeds, runs 'biplane swarm', tells what came out (docs/swarm.md).
 # BIPLANE names the command; without it the one of this repository is built.
 set -eu
 

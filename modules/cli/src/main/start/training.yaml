@@ -1,4 +1,4 @@
-# Run once at the end of a build, so that the virtual machine archives the classes that a run needs (docs/start-up.md).
+# Run once at the end of a build, so that the virtual machine archives the classes that a run needs.
 # It touches what most scenarios touch: both kinds of lease, clients of two kinds, flows, faults, a drain, a restart,
 # every report. What it measures is of no interest.
 scenario: training for the archive of classes

@@ -42,7 +42,7 @@ class ChaosTestsPageTest {
         TreeMap<String, String> texts = RepositoryText.all();
         String test = texts.get(
                 "simulations/src/test/java/io/biplane/simulations/SwitchFailureTest.java");
-        assertThat(texts.get("docs/incident-to-test.md"))
+        assertThat(texts.get("docs/chaos-tests.md"))
                 .contains(test.substring(test.indexOf("/** After")));
     }
 }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** docs/glossary.md: what stands in the first column in code is a type of this repository. */
+/** Each type that the glossary of docs/architecture.md names in its first column exists. */
 class GlossaryTest {
     private static final Pattern FIRST_COLUMN = Pattern.compile("^\\| ([^|]+) \\|");
     private static final Pattern TYPE = Pattern.compile("`([A-Z][A-Za-z]+)`");
@@ -25,7 +25,8 @@ class GlossaryTest {
                 .forEach(file -> types.add(file.substring(
                         file.lastIndexOf('/') + 1, file.length() - ".java".length())));
         List<String> named = new ArrayList<>();
-        for (String line : texts.get("docs/glossary.md").split("\n")) {
+        String page = texts.get("docs/architecture.md");
+        for (String line : page.substring(page.indexOf("## Glossary")).split("\n")) {
             Matcher column = FIRST_COLUMN.matcher(line);
             if (column.find()) {
                 Matcher type = TYPE.matcher(column.group(1));

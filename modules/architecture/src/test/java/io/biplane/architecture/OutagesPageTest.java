@@ -18,7 +18,7 @@ class OutagesPageTest {
     @Test
     void each_outage_has_a_row_and_each_row_an_outage() {
         TreeMap<String, String> texts = RepositoryText.all();
-        TreeSet<String> rows = ROW.matcher(texts.get("docs/outages.md"))
+        TreeSet<String> rows = ROW.matcher(texts.get("docs/validation.md"))
                 .results()
                 .map(row -> row.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * What comments and documents name can be looked up here: files, links, and numbered sections of
- * the reference. Decisions have {@link DecisionsTest}.
+ * the reference.
  */
 class SourcesExistTest {
     /** A path from the root; not the end of an address or of a longer path. */
@@ -32,9 +33,11 @@ class SourcesExistTest {
             + "(?<list>(?:[\\s*,]+(?:(?:and|to) )?(?:§\\d+(?:\\.\\d+)?|T\\d+)\\b)+)");
 
     private static final Pattern SECTION = Pattern.compile("§?(?<number>T?\\d+(?:\\.\\d+)?)");
-    /** A decision by its number alone, and names that stand for any name. */
-    private static final Pattern STANDS_FOR =
-            Pattern.compile("docs/decisions/(?:\\d{4}|NNNN.*)|.*/[A-Z]{2,}");
+    /** Names that stand for any name. */
+    private static final Pattern STANDS_FOR = Pattern.compile(".*/[A-Z]{2,}");
+    /** A link to a heading of a document, or of the same one if the target is empty. */
+    private static final Pattern ANCHOR =
+            Pattern.compile("\\]\\((?!https?:)(?<target>[^)#\\s]*)#(?<anchor>[^)]+)\\)");
 
     /** A type or package of ours, by its whole name. */
     private static final Pattern JAVA_LINK =
@@ -91,6 +94,33 @@ class SourcesExistTest {
             }
         });
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void every_link_to_a_heading_finds_it() {
+        List<String> missing = new ArrayList<>();
+        PROSE.forEach((file, text) -> {
+            Matcher link = ANCHOR.matcher(text);
+            while (file.endsWith(".md") && link.find()) {
+                String target = link.group("target");
+                String page = target.isEmpty()
+                        ? file
+                        : Path.of(file).resolveSibling(target).normalize().toString();
+                if (!anchors(PROSE.getOrDefault(page, "")).contains(link.group("anchor"))) {
+                    missing.add(file + " links to " + target + "#" + link.group("anchor"));
+                }
+            }
+        });
+        assertThat(missing).isEmpty();
+    }
+
+    /** The anchors that GitHub gives to the headings of a page. */
+    private static List<String> anchors(String page) {
+        return page.lines()
+                .filter(line -> line.matches("#+ .*"))
+                .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
+                .map(heading -> heading.strip().replace(' ', '-'))
+                .toList();
     }
 
     @Test

@@ -84,7 +84,7 @@ class TestFolderTest {
     /** The page's two operations, and the one other that it counts. */
     @Test
     void when_theHistoryIsCheckedAsThePageSays_then_theAnswerIsThePages() throws IOException {
-        String[] blocks = Files.readString(Path.of("..", "..", "docs", "violations.md"))
+        String[] blocks = Files.readString(Path.of("..", "..", "docs", "debugging.md"))
                 .split("(?s)```\\nbiplane (?=check history)")[1]
                 .split("```\\n");
         Files.writeString(

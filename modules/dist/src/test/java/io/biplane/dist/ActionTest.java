@@ -432,7 +432,7 @@ class ActionTest {
     @Test
     void when_aWorkflowIsTakenFromTheDocuments_then_itsStepRuns() throws Exception {
         Matcher blocks = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../../docs/ci.md")));
+                .matcher(Files.readString(Path.of("../../docs/swarm.md")));
         int count = 0;
         while (blocks.find()) {
             for (Map<String, String> with : Action.uses(blocks.group(1))) {

@@ -27,12 +27,12 @@ class ViolationPageTest {
     @Test
     @Tag("slow")
     void the_page_shows_a_real_violation(@TempDir Path folder) throws IOException {
-        String page = Files.readString(Path.of("..", "..", "docs", "violations.md"));
+        String page = Files.readString(Path.of("..", "..", "docs", "debugging.md"));
         assertThat(Launched.run(Cleaning.class, folder.resolve("search"), "biplane.seeds", "1")
                         .messages()
                         .get(0))
                 .containsPattern("(?m)^the whole run: mvn test .* -Dbiplane.seed=1$");
-        assertThat(page).contains("behind `the whole run:`, which ends with `-Dbiplane.seed=1`");
+        assertThat(page).contains("after `the whole run:`, which ends with `-Dbiplane.seed=1`");
         String message = Launched.run(Cleaning.class, folder, "biplane.seed", "1")
                 .messages()
                 .get(0);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * What {@code biplane shrink} makes of failing runs with bugs of different kinds, each within a
- * minute of one processor. docs/shrink.md has the table. One after another; about twenty minutes:
+ * minute of one processor. One after another; about twenty minutes:
  *
  * <pre>
  * mvn test -Pnightly -pl modules/bench -am -Dtest=ShrunkMutantsTest \

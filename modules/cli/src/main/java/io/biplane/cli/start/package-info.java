@@ -12,6 +12,6 @@
  *
  * <p>Left out: daemons that stay between two commands.
  *
- * <p>Figures: docs/start-up.md.
+ * <p>Figures: docs/benchmarks.md.
  */
 package io.biplane.cli.start;

@@ -20,9 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The walks of {@code docs/demo.md} and {@code docs/virtual-clusters.md}, command by command, with
- * psql where it is installed; the first with a client of our own elsewhere and in nightly builds,
- * which knows no passwords.
+ * The walkthroughs of {@code docs/demo.md}, command by command, with psql where it is installed;
+ * the first with a client of our own elsewhere and in nightly builds, which knows no passwords.
  */
 @Timeout(600)
 class DemoWalkTest {
@@ -35,10 +34,12 @@ class DemoWalkTest {
     /** A command and the lines that have to appear after it, in order. */
     private record Step(String command, List<String> expected) {}
 
-    private static List<Step> steps(String page) throws IOException {
+    private static List<Step> steps(String walk) throws IOException {
         List<Step> steps = new ArrayList<>();
         boolean isConsole = false;
-        for (String line : Files.readAllLines(Path.of("../../docs", page))) {
+        String page = Files.readString(Path.of("../../docs/demo.md"));
+        String section = page.split("## Walkthrough: " + walk)[1].split("\n## ")[0];
+        for (String line : section.lines().toList()) {
             if (line.startsWith("```")) {
                 isConsole = line.equals("```console");
             } else if (isConsole && (line.startsWith("$ ") || line.startsWith("biplane> "))) {
@@ -53,27 +54,27 @@ class DemoWalkTest {
     @Test
     @Tag("slow")
     void when_somebodyFollowsTheWalk_then_everythingIsAsThePageSays() throws Exception {
-        follow("demo.md", isInstalled("psql"));
+        follow("faults and time", isInstalled("psql"));
     }
 
     @Test
     @Tag("nightly")
     void when_aClientKnowsNoPasswords_then_everythingIsAsThePageSays() throws Exception {
-        follow("demo.md", false);
+        follow("faults and time", false);
     }
 
     @Test
     @Tag("slow")
     void when_psqlIsInstalled_then_itSeesVirtualClusters() throws Exception {
         assumeTrue(isInstalled("psql"));
-        follow("virtual-clusters.md", true);
+        follow("virtual clusters", true);
     }
 
-    private void follow(String page, boolean withPsql) throws Exception {
+    private void follow(String walk, boolean withPsql) throws Exception {
         Map<String, String> variables = new TreeMap<>(Map.of("$HOME", folder.toString()));
         int commands = 0;
         try (LiveCommand demo = new LiveCommand(folder, withPsql)) {
-            for (Step step : steps(page)) {
+            for (Step step : steps(walk)) {
                 Matcher variable = VARIABLE.matcher(step.command().substring(2));
                 Matcher psql = PSQL.matcher(step.command());
                 if (step.command().startsWith("biplane> ")) {

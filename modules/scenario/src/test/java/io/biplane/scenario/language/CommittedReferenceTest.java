@@ -35,7 +35,7 @@ class CommittedReferenceTest {
                 ```
 
                 The key `buggify` of a scenario says which points are active: `none` (the default), `drawn` (a quarter of them, by the seed), `all`, or their names. A [swarm](swarm.md) draws them for half of its seeds, and its summary says in how many runs each was active, and fired; what fires in the set-up, or before the mark of `--from`, does not count there, but for `raft.small_messages` and `journal.snapshot_early`, which last from the start of a replica on.
-                [`biplane shrink`](shrink.md) leaves out those that a failure does not need.
+                [`biplane shrink`](debugging.md#shrink) leaves out those that a failure does not need.
                 In a swarm each point is active with one seed in eight. [`small-constants`](../scenarios/faults/small-constants.yaml) names those that shrink constants, so that each of its runs cuts logs, compacts and replays journals, and sends a snapshot.
 
                 An active point fires by its own chance each time the code passes it. Those that can cost a range its lease or its leader rest from a `heal` of everything, or a quiet window, until the next fault. This page is generated (`-Dgolden.rewrite=true`).

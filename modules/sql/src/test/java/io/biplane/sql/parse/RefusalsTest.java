@@ -95,7 +95,7 @@ class RefusalsTest {
             at++;
         }
         List<List<String>> rows = new ArrayList<>();
-        for (at += 2; lines.get(at).startsWith("| "); at++) {
+        for (at += 2; at < lines.size() && lines.get(at).startsWith("| "); at++) {
             String line = lines.get(at);
             rows.add(List.of(line.substring(2, line.length() - 2).split(" \\| ")));
         }
