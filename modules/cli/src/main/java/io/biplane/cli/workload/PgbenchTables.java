@@ -1,6 +1,12 @@
 package io.biplane.cli.workload;
 
-import java.io.IOException;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyIn;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.function.Consumer;
 
 /**
@@ -17,29 +23,40 @@ record PgbenchTables(int branches, int accounts) {
 
     private static final int TELLERS = 10;
 
+    /** The driver reports a failed COPY only at its end, so a large table takes several. */
+    private static final int ROWS_PER_COPY = 100_000;
+
     private static final String DROP = "DROP TABLE IF EXISTS ";
 
-    void drop(PostgresClient client) throws IOException {
+    void drop(Connection connection) throws SQLException {
         for (String table : new String[] {"accounts", "branches", "history", "tellers"}) {
-            client.run(DROP + "pgbench_" + table);
+            run(connection, DROP + "pgbench_" + table);
         }
     }
 
     /** Makes and fills them. */
-    void create(PostgresClient client, Consumer<String> progress) throws IOException {
+    void create(Connection connection, Consumer<String> progress) throws SQLException {
         // One statement a message: several would be one transaction.
-        client.run("CREATE TABLE pgbench_history (tid INT4, bid INT4, aid INT4, delta INT4,"
-                + " mtime TIMESTAMP, filler CHAR(22))");
-        client.run("CREATE TABLE pgbench_branches (bid INT4 NOT NULL PRIMARY KEY, bbalance INT4,"
-                + " filler CHAR(88))");
-        client.run("CREATE TABLE pgbench_tellers (tid INT4 NOT NULL PRIMARY KEY, bid INT4,"
-                + " tbalance INT4, filler CHAR(84))");
-        client.run("CREATE TABLE pgbench_accounts (aid INT4 NOT NULL PRIMARY KEY, bid INT4,"
-                + " abalance INT4, filler CHAR(84))");
-        client.run("SET copy_from_atomic_enabled = off");
-        fill(client, progress, new Table("pgbench_branches", 1, "0\t\\N"));
-        fill(client, progress, new Table("pgbench_tellers", TELLERS, "0\t\\N"));
-        fill(client, progress, new Table("pgbench_accounts", accounts, "0\t"));
+        run(
+                connection,
+                "CREATE TABLE pgbench_history (tid INT4, bid INT4, aid INT4, delta INT4,"
+                        + " mtime TIMESTAMP, filler CHAR(22))");
+        run(
+                connection,
+                "CREATE TABLE pgbench_branches (bid INT4 NOT NULL PRIMARY KEY, bbalance INT4,"
+                        + " filler CHAR(88))");
+        run(
+                connection,
+                "CREATE TABLE pgbench_tellers (tid INT4 NOT NULL PRIMARY KEY, bid INT4,"
+                        + " tbalance INT4, filler CHAR(84))");
+        run(
+                connection,
+                "CREATE TABLE pgbench_accounts (aid INT4 NOT NULL PRIMARY KEY, bid INT4,"
+                        + " abalance INT4, filler CHAR(84))");
+        run(connection, "SET copy_from_atomic_enabled = off");
+        fill(connection, progress, new Table("pgbench_branches", 1, "0\t\\N"));
+        fill(connection, progress, new Table("pgbench_tellers", TELLERS, "0\t\\N"));
+        fill(connection, progress, new Table("pgbench_accounts", accounts, "0\t"));
     }
 
     /**
@@ -55,14 +72,26 @@ record PgbenchTables(int branches, int accounts) {
         }
     }
 
-    private void fill(PostgresClient client, Consumer<String> progress, Table table)
-            throws IOException {
+    private void fill(Connection connection, Consumer<String> progress, Table table)
+            throws SQLException {
         long rows = (long) branches * table.perBranch();
-        client.copy(table.name(), copy -> {
-            for (long i = 0; i < rows; i++) {
-                copy.add(table.row(i));
+        for (long first = 0; first < rows; first += ROWS_PER_COPY) {
+            CopyIn copy = connection
+                    .unwrap(PGConnection.class)
+                    .getCopyAPI()
+                    .copyIn("COPY " + table.name() + " FROM STDIN");
+            for (long i = first; i < Math.min(rows, first + ROWS_PER_COPY); i++) {
+                byte[] line = (table.row(i) + "\n").getBytes(StandardCharsets.UTF_8);
+                copy.writeToCopy(line, 0, line.length);
             }
-        });
+            copy.endCopy();
+        }
         progress.accept("imported " + table.name() + " (" + rows + " rows)");
+    }
+
+    private static void run(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 }

@@ -2,18 +2,23 @@ package io.biplane.cli.workload;
 
 import io.biplane.search.process.CommandFailure;
 
+import org.postgresql.ds.PGSimpleDataSource;
+
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
  * Where a server is and who wants in. Source: PostgreSQL 15 manual §34.1.1.2.
  *
  * @param password empty for none
- * @param settings of the session, such as {@code options}
+ * @param settings the database, and the parameters after {@code ?}
  */
 record PostgresUrl(
         String host, int port, String user, String password, Map<String, String> settings) {
@@ -36,7 +41,7 @@ record PostgresUrl(
             String query = uri.getRawQuery() == null ? "" : uri.getRawQuery();
             for (String part : query.split("&")) {
                 String[] pair = part.split("=", 2);
-                if (pair.length == 2 && !pair[0].startsWith("ssl")) {
+                if (pair.length == 2) {
                     settings.put(pair[0], decoded(pair[1]));
                 }
             }
@@ -49,6 +54,34 @@ record PostgresUrl(
         } catch (URISyntaxException malformed) {
             throw wrong(text);
         }
+    }
+
+    /**
+     * Connects and logs in. A parameter that is not about the connection sets a session variable.
+     */
+    Connection connect() throws SQLException {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setServerNames(new String[] {host});
+        source.setPortNumbers(new int[] {port});
+        StringJoiner options = new StringJoiner(" ");
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            String name = setting.getKey();
+            String value = setting.getValue();
+            switch (name) {
+                case "database" -> source.setDatabaseName(value);
+                case "application_name" -> source.setApplicationName(value);
+                case "options" -> options.add(value);
+                default -> {
+                    if (name.startsWith("ssl")) {
+                        source.setProperty(name, value);
+                    } else {
+                        options.add("-c" + (name + "=" + value).replaceAll("[\\s\\\\]", "\\\\$0"));
+                    }
+                }
+            }
+        }
+        source.setOptions(options.toString());
+        return source.getConnection(user, password);
     }
 
     private static String decoded(String text) {

@@ -4,6 +4,9 @@ import io.biplane.cli.flags.HelpFlag;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
+
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,6 +15,8 @@ import picocli.CommandLine.Parameters;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 
 /** {@code biplane workload init pgbench}. */
@@ -22,6 +27,7 @@ import java.util.concurrent.Callable;
 public final class WorkloadCommand implements Callable<Integer> {
     private static final int SCALE_MAX = 10_000;
     private static final String DUPLICATE_TABLE = "42P07";
+    private static final String UNABLE_TO_CONNECT = "08001";
 
     private final CliEnvironment environment;
 
@@ -73,22 +79,37 @@ public final class WorkloadCommand implements Callable<Integer> {
             throw CommandFailure.usage("--scale " + scale + " is not between 1 and " + SCALE_MAX);
         }
         PostgresUrl server = PostgresUrl.parse(url);
-        try (PostgresClient client = new PostgresClient(server)) {
+        try (Connection connection = server.connect()) {
             PgbenchTables tables = new PgbenchTables(scale, PgbenchTables.ACCOUNTS);
             if (isDropping) {
-                tables.drop(client);
+                tables.drop(connection);
             }
-            tables.create(client, line -> environment.err().print(line + "\n"));
+            tables.create(connection, line -> environment.err().print(line + "\n"));
             return CommandLine.ExitCode.OK;
-        } catch (PostgresClient.Refused refused) {
-            boolean isThere = refused.sqlState().equals(DUPLICATE_TABLE);
-            throw CommandFailure.usage(
-                    refused.getMessage() + (isThere ? "; --drop replaces the tables" : ""));
-        } catch (EOFException closed) {
-            throw CommandFailure.usage("the server has closed the connection");
-        } catch (IOException failure) {
-            throw CommandFailure.usage("no server at " + server.host() + ":" + server.port() + ": "
-                    + failure.getMessage() + "; start one by 'biplane demo'");
+        } catch (SQLException failure) {
+            throw CommandFailure.usage(message(failure, server));
         }
+    }
+
+    private static String message(SQLException failure, PostgresUrl server) {
+        ServerErrorMessage refusal =
+                failure instanceof PSQLException error ? error.getServerErrorMessage() : null;
+        if (refusal != null) {
+            return "the server refuses: " + refusal.getSQLState() + ": " + refusal.getMessage()
+                    + (refusal.getHint() == null ? "" : ". " + refusal.getHint())
+                    + (DUPLICATE_TABLE.equals(refusal.getSQLState())
+                            ? "; --drop replaces the tables"
+                            : "");
+        }
+        String address = server.host() + ":" + server.port();
+        Throwable cause = failure.getCause();
+        if (cause instanceof EOFException) {
+            return "the server has closed the connection";
+        }
+        if (cause instanceof IOException && UNABLE_TO_CONNECT.equals(failure.getSQLState())) {
+            return "no server at " + address + ": " + cause.getMessage()
+                    + "; start one by 'biplane demo'";
+        }
+        return "the connection to " + address + " failed: " + failure.getMessage();
     }
 }

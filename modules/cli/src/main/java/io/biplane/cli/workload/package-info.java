@@ -4,7 +4,7 @@
  *
  * <p>Entry type: {@link io.biplane.cli.workload.WorkloadCommand}.
  *
- * <p>Left out: the load itself, which is the tool's; encryption and certificates.
+ * <p>Left out: the load itself, which is the tool's.
  *
  * <p>Thread and time: the command's thread, real time.
  *

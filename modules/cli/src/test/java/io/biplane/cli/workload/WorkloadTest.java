@@ -1,7 +1,6 @@
 package io.biplane.cli.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.cli.Session;
 
@@ -15,6 +14,9 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -56,10 +58,10 @@ class WorkloadTest {
             String server = Files.readString(url).strip();
             List<String> progress = new ArrayList<>();
             PgbenchTables tables = new PgbenchTables(2, 300);
-            try (PostgresClient client = new PostgresClient(PostgresUrl.parse(server))) {
-                tables.create(client, progress::add);
-                tables.drop(client);
-                tables.create(client, progress::add);
+            try (Connection connection = PostgresUrl.parse(server).connect()) {
+                tables.create(connection, progress::add);
+                tables.drop(connection);
+                tables.create(connection, progress::add);
             }
             assertThat(progress).hasSize(6).contains("imported pgbench_accounts (600 rows)");
 
@@ -67,10 +69,20 @@ class WorkloadTest {
             assertThat(again.run("workload", "init", "pgbench", "--url", server))
                     .isEqualTo(2);
             assertThat(again.err()).contains("42P07").contains("--drop");
-            String wrong = server.replace("demo:demo@", "demo:wrong@");
-            assertThatThrownBy(() -> new PostgresClient(PostgresUrl.parse(wrong)))
-                    .isInstanceOf(PostgresClient.Refused.class)
-                    .hasMessageContaining("28P01");
+            assertThat(refusal(server.replace("demo:demo@", "demo:wrong@")))
+                    .contains("the server refuses: 28P01");
+            assertThat(refusal(server.replace("demo:demo@", "demo@"))).contains("password");
+            assertThat(refusal(server + "&sslmode=verify-full&sslrootcert="
+                            + folder.resolve("no.crt")))
+                    .contains("no.crt");
+
+            String withVariable = server + "&sslmode=require&statement_timeout=90%20s";
+            try (Connection connection = PostgresUrl.parse(withVariable).connect();
+                    Statement statement = connection.createStatement();
+                    ResultSet shown = statement.executeQuery("SHOW statement_timeout")) {
+                assertThat(shown.next()).isTrue();
+                assertThat(shown.getString(1)).startsWith("90");
+            }
 
             keyboard.write(("SELECT count(*), min(aid), max(aid), sum(bid) FROM pgbench_accounts\n"
                             + "SELECT count(*), max(tid), sum(bid) FROM pgbench_tellers\n\\q\n")
@@ -81,6 +93,12 @@ class WorkloadTest {
                     .containsPattern("600 +1 +600 +900")
                     .containsPattern("20 +20 +30");
         }
+    }
+
+    private static String refusal(String url) {
+        Session session = new Session();
+        assertThat(session.run("workload", "init", "pgbench", "--url", url)).isEqualTo(2);
+        return session.err();
     }
 
     @Test

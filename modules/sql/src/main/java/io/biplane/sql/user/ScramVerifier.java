@@ -97,16 +97,6 @@ public record ScramVerifier(int iterations, Bytes salt, Bytes storedKey, Bytes s
         return MessageDigest.isEqual(sha256(clientKey), storedKey.array());
     }
 
-    /** What a client that knows the password proves it by; {@link #isProof}'s other side. */
-    public static byte[] proof(String password, byte[] salt, int iterations, String exchanged) {
-        byte[] clientKey = hmac(salted(password, salt, iterations), "Client Key");
-        byte[] proof = hmac(sha256(clientKey), exchanged);
-        for (int i = 0; i < proof.length; i++) {
-            proof[i] ^= clientKey[i];
-        }
-        return proof;
-    }
-
     /** What proves this verifier to the client. */
     public byte[] signature(String exchanged) {
         return hmac(serverKey.array(), exchanged);
