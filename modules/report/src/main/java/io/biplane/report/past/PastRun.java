@@ -1,5 +1,8 @@
 package io.biplane.report.past;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import io.biplane.report.sweep.SweepFiles;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.Measure;
@@ -7,7 +10,6 @@ import io.biplane.runner.sweep.VariantStatistics;
 import io.biplane.scenario.expect.Metric;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,15 +101,12 @@ public record PastRun(
     /** Reads a folder for which {@link #isIn} is true. */
     public static PastRun read(Path folder) throws IOException {
         boolean isRun = Files.isRegularFile(folder.resolve(RESULTS));
-        Path file = folder.resolve(isRun ? RESULTS : SUMMARY);
-        try (Reader text = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            JsonTree json = JsonTree.read(text);
-            if (!isRun && json.size("files") > 0) {
-                throw new IOException(
-                        "they are a swarm's; name the folder of one of its files, such as 1-NAME in it");
-            }
-            return isRun ? run(folder, json) : sweep(folder, json);
+        JsonNode json = parse(folder.resolve(isRun ? RESULTS : SUMMARY));
+        if (!isRun && !json.path("files").isEmpty()) {
+            throw new IOException(
+                    "they are a swarm's; name the folder of one of its files, such as 1-NAME in it");
         }
+        return isRun ? run(folder, json) : sweep(folder, json);
     }
 
     /**
@@ -119,14 +118,27 @@ public record PastRun(
                 .filter(CheckResult.Kind::endsRun)
                 .map(kind -> kind.name().toLowerCase(Locale.ROOT))
                 .toList();
-        try (Reader text =
-                Files.newBufferedReader(folder.resolve(RESULTS), StandardCharsets.UTF_8)) {
-            return JsonTree.read(text).objects("variants").stream()
-                    .filter(variant -> variant.objects("checks").stream()
-                            .anyMatch(check -> stops.contains(check.text("kind"))))
-                    .map(variant -> variant.text("variant"))
-                    .toList();
+        return parse(folder.resolve(RESULTS))
+                .path("variants")
+                .valueStream()
+                .filter(variant -> variant.path("checks")
+                        .valueStream()
+                        .anyMatch(check -> stops.contains(check.path("kind").asText())))
+                .map(variant -> variant.path("variant").asText())
+                .toList();
+    }
+
+    /** Callers use {@code path}, so a field that an older build did not write reads as empty. */
+    private static JsonNode parse(Path file) throws IOException {
+        JsonNode json = new ObjectMapper().readTree(Files.readString(file, StandardCharsets.UTF_8));
+        if (!json.isObject()) {
+            throw new IOException("expected a JSON object");
         }
+        return json;
+    }
+
+    private static OptionalDouble optional(JsonNode number) {
+        return number.isNumber() ? OptionalDouble.of(number.doubleValue()) : OptionalDouble.empty();
     }
 
     private static List<String> lines(Path scenario) throws IOException {
@@ -137,118 +149,123 @@ public record PastRun(
                 : List.of();
     }
 
-    private static PastRun run(Path folder, JsonTree json) throws IOException {
+    private static PastRun run(Path folder, JsonNode json) throws IOException {
         return new PastRun(
                 folder,
                 Kind.RUN,
-                json.text("name"),
-                String.valueOf(json.whole("seed")),
-                json.text("build"),
-                json.text("replay"),
-                json.text("verdict").toUpperCase(Locale.ROOT),
+                json.path("name").asText(),
+                String.valueOf(json.path("seed").asLong()),
+                json.path("build").asText(),
+                json.path("replay").asText(),
+                json.path("verdict").asText().toUpperCase(Locale.ROOT),
                 lines(folder.resolve("scenario.yaml")),
-                json.objects("variants").stream().map(PastRun::variant).toList());
+                json.path("variants").valueStream().map(PastRun::variant).toList());
     }
 
-    private static Variant variant(JsonTree json) {
+    private static Variant variant(JsonNode json) {
         List<Entry> entries = new ArrayList<>();
-        json.objects("checks")
+        json.path("checks")
                 .forEach(check -> entries.add(new Entry(
                         Topic.CHECKS,
-                        check.text("name"),
+                        check.path("name").asText(),
                         "",
                         OptionalDouble.empty(),
-                        check.text("outcome"))));
-        for (JsonTree threshold : json.objects("thresholds")) {
-            String step = threshold.text("step");
-            String text = threshold.text("threshold");
+                        check.path("outcome").asText())));
+        for (JsonNode threshold : json.path("thresholds")) {
+            String step = threshold.path("step").asText();
+            String text = threshold.path("threshold").asText();
             entries.add(new Entry(
                     Topic.THRESHOLDS,
                     VariantStatistics.nameOf(text, step),
-                    threshold.text("measured"),
-                    threshold.number("value"),
-                    threshold.text("outcome")));
+                    threshold.path("measured").asText(),
+                    optional(threshold.path("value")),
+                    threshold.path("outcome").asText()));
         }
-        for (JsonTree measure : json.objects("measures")) {
+        for (JsonNode measure : json.path("measures")) {
             entries.add(value(
                     Topic.MEASURES,
-                    measure.text("name"),
-                    measure.text("unit"),
-                    measure.number("value")));
+                    measure.path("name").asText(),
+                    measure.path("unit").asText(),
+                    optional(measure.path("value"))));
         }
-        for (JsonTree series : json.objects("series")) {
-            String cluster = series.text("cluster");
-            String name = (cluster.isEmpty() ? "" : cluster + ": ") + series.text("name");
-            entries.add(value(Topic.CAUSES, name, "count", series.number("total")));
+        for (JsonNode series : json.path("series")) {
+            String cluster = series.path("cluster").asText();
+            String name = (cluster.isEmpty() ? "" : cluster + ": ")
+                    + series.path("name").asText();
+            entries.add(value(Topic.CAUSES, name, "count", optional(series.path("total"))));
         }
         return new Variant(
-                json.text("variant"),
-                json.text("digest"),
-                json.text("verdict").toUpperCase(Locale.ROOT),
+                json.path("variant").asText(),
+                json.path("digest").asText(),
+                json.path("verdict").asText().toUpperCase(Locale.ROOT),
                 byName(entries));
     }
 
-    private static PastRun sweep(Path folder, JsonTree json) throws IOException {
+    private static PastRun sweep(Path folder, JsonNode json) throws IOException {
         return new PastRun(
                 folder,
                 Kind.SWEEP,
-                json.text("name"),
-                json.text("seeds") + unfinished(json),
-                json.text("build"),
-                json.object("worst").text("replay"),
-                (json.text("verdict").isEmpty() ? json.object("worst") : json)
-                        .text("verdict")
+                json.path("name").asText(),
+                json.path("seeds").asText() + unfinished(json),
+                json.path("build").asText(),
+                json.path("worst").path("replay").asText(),
+                (json.path("verdict").asText().isEmpty() ? json.path("worst") : json)
+                        .path("verdict")
+                        .asText()
                         .toUpperCase(Locale.ROOT),
                 lines(folder.resolve(SweepFiles.SOURCE)),
-                json.objects("variants").stream()
+                json.path("variants")
+                        .valueStream()
                         .map(variant -> statistics(variant, json))
                         .toList());
     }
 
-    private static String unfinished(JsonTree sweep) {
-        long finished = sweep.whole("seeds_finished");
-        return finished < sweep.whole("seeds_wanted") ? " (" + finished + " finished)" : "";
+    private static String unfinished(JsonNode sweep) {
+        long finished = sweep.path("seeds_finished").asLong();
+        return finished < sweep.path("seeds_wanted").asLong() ? " (" + finished + " finished)" : "";
     }
 
     /**
      * Of each distribution its median and its ends stand for it. Seeds that have stopped are in
      * none of them, so each variant tells of those first.
      */
-    private static Variant statistics(JsonTree json, JsonTree sweep) {
+    private static Variant statistics(JsonNode json, JsonNode sweep) {
         List<Entry> entries = new ArrayList<>();
         // Older builds have written them for all variants together.
-        boolean isApart = sweep.objects("variants").stream().anyMatch(one -> one.size("stops") > 0);
-        for (JsonTree stop : (isApart ? json : sweep).objects("stops")) {
-            entries.add(broken(Topic.CHECKS, "stopped by " + stop.text("name"), stop));
+        boolean isApart = sweep.path("variants")
+                .valueStream()
+                .anyMatch(one -> one.path("stops").size() > 0);
+        for (JsonNode stop : (isApart ? json : sweep).path("stops")) {
+            entries.add(broken(Topic.CHECKS, "stopped by " + stop.path("name").asText(), stop));
         }
-        for (JsonTree check : json.objects("checks")) {
-            entries.add(broken(Topic.CHECKS, check.text("name"), check));
+        for (JsonNode check : json.path("checks")) {
+            entries.add(broken(Topic.CHECKS, check.path("name").asText(), check));
         }
-        for (JsonTree threshold : json.objects("thresholds")) {
-            entries.add(broken(Topic.THRESHOLDS, threshold.text("name"), threshold));
+        for (JsonNode threshold : json.path("thresholds")) {
+            entries.add(broken(Topic.THRESHOLDS, threshold.path("name").asText(), threshold));
             entries.addAll(distribution(Topic.THRESHOLDS, threshold));
         }
-        json.objects("measures")
+        json.path("measures")
                 .forEach(measure -> entries.addAll(distribution(Topic.MEASURES, measure)));
-        return new Variant(json.text("variant"), "", "", byName(entries));
+        return new Variant(json.path("variant").asText(), "", "", byName(entries));
     }
 
-    private static List<Entry> distribution(Topic topic, JsonTree measure) {
+    private static List<Entry> distribution(Topic topic, JsonNode measure) {
         return Stream.of("min", "p50", "p90", "p99", "max")
                 .map(part -> value(
                         topic,
-                        measure.text("name") + " " + part,
-                        measure.text("unit"),
-                        measure.object("distribution").number(part)))
+                        measure.path("name").asText() + " " + part,
+                        measure.path("unit").asText(),
+                        optional(measure.path("distribution").path(part))))
                 .toList();
     }
 
     /** Its value is the share, as sweeps need not have judged it equally often. */
-    private static Entry broken(Topic topic, String name, JsonTree expectation) {
-        JsonTree share = expectation.object("broken");
-        double count = share.number("count").orElse(0);
-        double total = share.number("of").orElse(0);
-        int undecided = expectation.size("unknown_seeds");
+    private static Entry broken(Topic topic, String name, JsonNode expectation) {
+        JsonNode share = expectation.path("broken");
+        double count = share.path("count").asDouble();
+        double total = share.path("of").asDouble();
+        int undecided = expectation.path("unknown_seeds").size();
         return new Entry(
                 topic,
                 name,

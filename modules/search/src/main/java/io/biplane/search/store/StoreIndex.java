@@ -1,9 +1,12 @@
 package io.biplane.search.store;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+
 import io.biplane.report.past.StorePage;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -28,15 +31,7 @@ final class StoreIndex {
     private static final List<List<String>> KINDS = List.of(
             List.of("results.json", "report.html"), List.of("summary.json", "summary.html"));
 
-    /** The verdict of the whole, and not of a variant or seed, which is indented further. */
-    private static final Pattern VERDICT = Pattern.compile("\n  \"verdict\" : \"([a-z]+)\"");
-
-    /** Stands for it in summaries of earlier builds: the last of the file, the worst seed's. */
-    private static final Pattern LAST_VERDICT =
-            Pattern.compile(".*\"verdict\" : \"([a-z]+)\"", Pattern.DOTALL);
-
-    /** Enough for what stands behind the verdict; keys are sorted. */
-    private static final int TAIL_BYTES = 8_192;
+    private static final JsonFactory JSON = new JsonFactory();
 
     private StoreIndex() {}
 
@@ -116,20 +111,32 @@ final class StoreIndex {
         return suffix.replaceAll("^s(\\d+)", "$1").replaceAll("^(\\d+)seeds", "$1 seeds");
     }
 
+    /** Empty if the file is missing or damaged. Streams, since every run reads all listed files. */
     private static String verdict(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return "";
         }
-        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "r")) {
-            int length = (int) Math.min(TAIL_BYTES, bytes.length());
-            byte[] tail = new byte[length];
-            bytes.seek(bytes.length() - length);
-            bytes.readFully(tail);
-            String text = new String(tail, StandardCharsets.UTF_8);
-            Matcher whole = VERDICT.matcher(text);
-            Matcher last = LAST_VERDICT.matcher(text);
-            return (whole.find() ? whole.group(1) : last.lookingAt() ? last.group(1) : "")
-                    .toUpperCase(Locale.ROOT);
+        try (JsonParser json = JSON.createParser(file.toFile())) {
+            json.nextToken();
+            return verdict(json).toUpperCase(Locale.ROOT);
+        } catch (JsonProcessingException damaged) {
+            return "";
         }
+    }
+
+    /** The object's own verdict, or else its worst seed's: older summaries have only that. */
+    private static String verdict(JsonParser json) throws IOException {
+        String own = "";
+        String worst = "";
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+            json.nextToken();
+            if (name.equals("verdict")) {
+                own = json.getText();
+            } else if (name.equals("worst") && json.isExpectedStartObjectToken()) {
+                worst = verdict(json);
+            }
+            json.skipChildren();
+        }
+        return own.isEmpty() ? worst : own;
     }
 }
