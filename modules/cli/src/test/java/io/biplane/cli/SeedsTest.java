@@ -299,9 +299,10 @@ class SeedsTest {
         AtomicLong now = new AtomicLong();
         Session hurried =
                 session().with(() -> Math.min(now.incrementAndGet(), 30) * 1_000_000_000L);
-        List<String> command = FreshJvm.command("io.biplane.cli.Main");
-        command.addAll(List.of("worker", "--join", address, "--jobs=1", "--out=" + folder));
-        Process worker = new ProcessBuilder(command)
+        Process worker = FreshJvm.likeThis()
+                .process(
+                        "io.biplane.cli.Main",
+                        List.of("worker", "--join", address, "--jobs=1", "--out=" + folder))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("worker.txt").toFile())
                 .start();

@@ -72,9 +72,8 @@ class SwarmWorkersTest {
     }
 
     private Process start(String... arguments) throws IOException {
-        List<String> command = FreshJvm.command("io.biplane.cli.Main");
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
+        Process process = FreshJvm.likeThis()
+                .process("io.biplane.cli.Main", List.of(arguments))
                 .redirectOutput(
                         folder.resolve("out-" + processes.size() + ".txt").toFile())
                 .start();

@@ -7,6 +7,7 @@ import io.biplane.checker.suite.Format;
 import io.biplane.checker.suite.Settings;
 import io.biplane.checker.verdict.Validity;
 import io.biplane.checker.verdict.Verdict;
+import io.biplane.search.process.FreshJvm;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,17 +36,14 @@ public final class CheckOne {
 
     /** Measures in a child with so much heap and one processor. */
     static Result inChild(Path file, String model, int heapMebibytes) throws IOException {
-        ProcessBuilder command = new ProcessBuilder(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx" + heapMebibytes + "m",
-                "-XX:+UseSerialGC",
-                "-XX:ActiveProcessorCount=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                CheckOne.class.getName(),
-                file.toString(),
-                model));
-        Process child = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process child = FreshJvm.plain()
+                .withFlags(List.of(
+                        "-Xmx" + heapMebibytes + "m",
+                        "-XX:+UseSerialGC",
+                        "-XX:ActiveProcessorCount=1"))
+                .process(CheckOne.class.getName(), List.of(file.toString(), model))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         try (BufferedReader out = new BufferedReader(
                 new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8))) {
             String line = out.readLine();

@@ -1,8 +1,9 @@
 package io.biplane.bench.determinism;
 
+import io.biplane.search.process.FreshJvm;
+
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,20 +53,15 @@ final class ChildProcess {
     }
 
     /** Starts a child, whose output goes to a file. */
-    static Process start(Path java, String classPath, Path output, List<String> arguments)
+    static Process start(Path javaHome, String classPath, Path output, List<String> arguments)
             throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(java.toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(argument -> argument.startsWith("--add-")
+        return new FreshJvm(javaHome, List.of(), classPath)
+                .inheriting(argument -> argument.startsWith("--add-")
                         || argument.startsWith("-Dchronicle")
                         || argument.startsWith("-XX:") && !argument.endsWith("GC")
                         || argument.startsWith("-Dfile.encoding"))
-                .forEach(command::add);
-        command.addAll(List.of(MEMORY, "-XX:+UseSerialGC", "-cp", classPath));
-        command.add(SweepChild.class.getName());
-        command.addAll(arguments);
-        return new ProcessBuilder(command)
+                .withFlags(List.of(MEMORY, "-XX:+UseSerialGC"))
+                .process(SweepChild.class.getName(), arguments)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                 .start();

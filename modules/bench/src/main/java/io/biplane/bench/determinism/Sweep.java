@@ -1,6 +1,7 @@
 package io.biplane.bench.determinism;
 
 import io.biplane.search.process.BuildId;
+import io.biplane.search.process.FreshJvm;
 import io.biplane.search.seeds.SeedList;
 
 import picocli.CommandLine;
@@ -102,8 +103,9 @@ public final class Sweep implements Callable<Integer> {
                             : "bench: --jvms is 1 or 2");
             return CommandLine.ExitCode.USAGE;
         }
-        if (!Files.isExecutable(java(2))) {
-            System.err.println("bench: --second-java: there is no " + java(2));
+        Path java = javaHome(2).resolve("bin/java");
+        if (!Files.isExecutable(java)) {
+            System.err.println("bench: --second-java: there is no " + java);
             return CommandLine.ExitCode.USAGE;
         }
         List<Job> jobs = jobs(files);
@@ -152,7 +154,7 @@ public final class Sweep implements Callable<Integer> {
         Path list = folder.resolve("jvm" + jvm + ".jobs");
         Job.write(list, left);
         return Optional.of(ChildProcess.start(
-                java(jvm),
+                javaHome(jvm),
                 classPath,
                 folder.resolve("jvm" + jvm + ".out"),
                 List.of(
@@ -161,11 +163,8 @@ public final class Sweep implements Callable<Integer> {
                         folder.resolve("jvm" + jvm + ".runs").toString())));
     }
 
-    private Path java(int jvm) {
-        return secondJava
-                .filter(home -> jvm == 2)
-                .orElse(Path.of(System.getProperty("java.home")))
-                .resolve("bin/java");
+    private Path javaHome(int jvm) {
+        return secondJava.filter(home -> jvm == 2).orElse(FreshJvm.plain().javaHome());
     }
 
     private int end(Differences findings, List<Process> children) throws InterruptedException {

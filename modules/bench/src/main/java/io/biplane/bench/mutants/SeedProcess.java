@@ -1,11 +1,12 @@
 package io.biplane.bench.mutants;
 
+import io.biplane.search.process.FreshJvm;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,20 +27,18 @@ final class SeedProcess implements AutoCloseable {
      * @param errors file for what it says on standard error
      */
     SeedProcess(List<String> flags, String classPath, Path errors) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> flag.startsWith("--add-")
+        this.errors = errors;
+        this.process = FreshJvm.plain()
+                .withClassPath(classPath)
+                .inheriting(flag -> flag.startsWith("--add-")
                         || flag.startsWith("-Dchronicle")
                         || flag.startsWith("-Dfile.encoding")
                         || flag.matches("-XX:.*(Tiered|Inline|HugePages|StackTrace).*"))
-                .forEach(command::add);
-        command.addAll(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Xmn1000m"));
-        command.addAll(flags);
-        command.addAll(List.of("-cp", classPath, Seeds.class.getName()));
-        this.errors = errors;
-        this.process =
-                new ProcessBuilder(command).redirectError(errors.toFile()).start();
+                .withFlags(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Xmn1000m"))
+                .withFlags(flags)
+                .process(Seeds.class.getName(), List.of())
+                .redirectError(errors.toFile())
+                .start();
         this.jobs = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
         this.answers = new BufferedReader(
                 new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));

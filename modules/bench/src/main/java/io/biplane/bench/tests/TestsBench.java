@@ -14,6 +14,7 @@ import io.biplane.runner.api.RunRequest;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.FreshJvm;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,15 +80,9 @@ public final class TestsBench {
         List<Double> seconds = new ArrayList<>();
         for (int i = 0; i < STARTS; i++) {
             long startedAt = System.nanoTime();
-            Process process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            MeasuredTests.class.getName(),
-                            folder.toString())
+            Process process = FreshJvm.plain()
+                    .withFlags(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"))
+                    .process(MeasuredTests.class.getName(), List.of(folder.toString()))
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             String printed = process.inputReader(StandardCharsets.UTF_8).readLine();

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,12 +50,11 @@ record FreshProcess(BooleanSupplier interrupted) {
             SeedRun run, List<String> arguments, Path store, long seedBudgetNanos)
             throws IOException {
         Files.createDirectories(store);
-        List<String> command = Dependent.command("io.biplane.cli.Main");
-        command.add("run");
+        List<String> command = new ArrayList<>(List.of("run"));
         command.addAll(arguments);
         command.addAll(List.of("--out", store.toString(), "--quiet", "--color", "never"));
         OptionalInt code = exitCode(
-                command,
+                Dependent.process("io.biplane.cli.Main", command),
                 store.resolve("output.txt"),
                 SLOWER * TimeUnit.NANOSECONDS.toMillis(seedBudgetNanos)
                         + TimeUnit.NANOSECONDS.toMillis(SPARE_NANOS));
@@ -70,23 +70,23 @@ record FreshProcess(BooleanSupplier interrupted) {
      * @return whether it failed; false when it was ended from here
      */
     boolean repeat(RepeatedRuns runs, int threadCount, Path output) throws IOException {
-        List<String> command = Dependent.command("io.biplane.cli.Repeating");
-        command.add(runs.asked().toString());
-        command.add(runs.made().toString());
-        command.add(String.valueOf(threadCount));
-        return exitCode(command, output, Long.MAX_VALUE).orElse(0) != 0;
+        ProcessBuilder child = Dependent.process(
+                "io.biplane.cli.Repeating",
+                List.of(
+                        runs.asked().toString(),
+                        runs.made().toString(),
+                        String.valueOf(threadCount)));
+        return exitCode(child, output, Long.MAX_VALUE).orElse(0) != 0;
     }
 
     /** Empty when it was ended from here. */
-    private OptionalInt exitCode(List<String> command, Path output, long limitMillis)
+    private OptionalInt exitCode(ProcessBuilder child, Path output, long limitMillis)
             throws IOException {
         if (interrupted.getAsBoolean()) {
             return OptionalInt.empty();
         }
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        Process process =
+                child.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         OptionalInt code = Dependent.exitCode(
                 process, waited -> interrupted.getAsBoolean() || waited > limitMillis);
         if (code.isPresent()) {

@@ -2,6 +2,7 @@ package io.biplane.search.process;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -24,12 +25,13 @@ public final class Dependent {
 
     private Dependent() {}
 
-    /** As {@link FreshJvm#command}, for a child of this process. */
-    public static List<String> command(String program) throws IOException {
-        List<String> command = FreshJvm.command(Dependent.class.getName());
-        command.add(String.valueOf(ProcessHandle.current().pid()));
-        command.add(program);
-        return command;
+    /** A JVM {@link FreshJvm#likeThis like this one} that ends when this process does. */
+    public static ProcessBuilder process(String program, List<String> arguments)
+            throws IOException {
+        List<String> all =
+                new ArrayList<>(List.of(String.valueOf(ProcessHandle.current().pid()), program));
+        all.addAll(arguments);
+        return FreshJvm.likeThis().process(Dependent.class.getName(), all);
     }
 
     /**

@@ -7,31 +7,73 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 
-/** How to start a class of this program in a virtual machine of its own, with this one's flags. */
-public final class FreshJvm {
-    private FreshJvm() {}
+/**
+ * How to start a class of this program in another JVM.
+ *
+ * @param javaHome the Java installation to run
+ * @param flags JVM flags; of two that conflict, the later one applies
+ */
+public record FreshJvm(Path javaHome, List<String> flags, String classPath) {
+    public FreshJvm {
+        flags = List.copyOf(flags);
+    }
+
+    /** This JVM's Java and class path, without flags. */
+    public static FreshJvm plain() {
+        return new FreshJvm(
+                Path.of(System.getProperty("java.home")),
+                List.of(),
+                System.getProperty("java.class.path"));
+    }
 
     /**
-     * The command line, to which the program's arguments are added.
+     * This JVM's Java, class path and flags, except agents.
      *
-     * @param program name of a class with a {@code main}
      * @throws IOException when the program's jar cannot be read
      */
-    public static List<String> command(String program) throws IOException {
-        String classPath = System.getProperty("java.class.path");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> !flag.startsWith("-agentlib") && !flag.startsWith("-javaagent"))
-                .forEach(command::add);
-        command.addAll(opened(classPath));
-        command.addAll(List.of(
+    public static FreshJvm likeThis() throws IOException {
+        FreshJvm jvm = plain();
+        return jvm.inheriting(
+                        flag -> !flag.startsWith("-agentlib") && !flag.startsWith("-javaagent"))
+                .withFlags(opened(jvm.classPath))
                 // It is over before the second compiler's better code would pay.
-                "-XX:TieredStopAtLevel=1", "-cp", classPath, program));
-        return command;
+                .withFlags(List.of("-XX:TieredStopAtLevel=1"));
+    }
+
+    /** Appends those flags of this JVM that match. */
+    public FreshJvm inheriting(Predicate<String> isInherited) {
+        return withFlags(ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(isInherited)
+                .toList());
+    }
+
+    /** Appends flags. */
+    public FreshJvm withFlags(List<String> more) {
+        List<String> all = new ArrayList<>(flags);
+        all.addAll(more);
+        return new FreshJvm(javaHome, all, classPath);
+    }
+
+    public FreshJvm withClassPath(String other) {
+        return new FreshJvm(javaHome, flags, other);
+    }
+
+    /**
+     * A process for the caller to redirect and start.
+     *
+     * @param program name of a class with a {@code main}
+     */
+    public ProcessBuilder process(String program, List<String> arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(javaHome.resolve("bin").resolve("java").toString());
+        command.addAll(flags);
+        command.addAll(List.of("-cp", classPath, program));
+        command.addAll(arguments);
+        return new ProcessBuilder(command);
     }
 
     /**

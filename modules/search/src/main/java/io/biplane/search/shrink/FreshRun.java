@@ -53,11 +53,10 @@ public final class FreshRun {
      */
     static List<String> of(Path file, String buildId, int times, BooleanSupplier interrupted)
             throws IOException {
-        List<String> command = Dependent.command(FreshRun.class.getName());
-        command.addAll(List.of(file.toString(), buildId, String.valueOf(times)));
+        List<String> arguments = List.of(file.toString(), buildId, String.valueOf(times));
         Path output = Files.createTempFile("biplane-marks", ".txt");
         try {
-            Process process = new ProcessBuilder(command)
+            Process process = Dependent.process(FreshRun.class.getName(), arguments)
                     .redirectOutput(output.toFile())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -18,9 +18,7 @@ class DependentTest {
     /** Starts the child, and waits for it. */
     public static final class Parent {
         public static void main(String[] port) throws Exception {
-            List<String> command = Dependent.command(Child.class.getName());
-            command.add(port[0]);
-            new ProcessBuilder(command).start().waitFor();
+            Dependent.process(Child.class.getName(), List.of(port[0])).start().waitFor();
         }
     }
 
@@ -38,9 +36,9 @@ class DependentTest {
     void when_aProcessIsKilled_then_itsChildEnds() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(PATIENCE_MILLIS);
-            List<String> command = FreshJvm.command(Parent.class.getName());
-            command.add(String.valueOf(server.getLocalPort()));
-            Process parent = new ProcessBuilder(command).start();
+            Process parent = FreshJvm.likeThis()
+                    .process(Parent.class.getName(), List.of(String.valueOf(server.getLocalPort())))
+                    .start();
             try (Socket child = server.accept()) {
                 child.setSoTimeout(PATIENCE_MILLIS);
                 child.getOutputStream().write(7);
