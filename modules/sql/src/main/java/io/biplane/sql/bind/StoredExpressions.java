@@ -8,6 +8,8 @@ import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.types.style.TextStyle;
 import io.biplane.sql.typing.Parameters;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -19,6 +21,7 @@ import java.util.regex.Pattern;
  * text, so a literal that depends on the time zone or the interval style is replaced by one that
  * does not: {@code '2026-01-01 12:00'} from Berlin becomes {@code '2026-01-01 11:00:00+00'}.
  */
+@NullMarked
 final class StoredExpressions {
     /** In canonical text: a quoted name, a bytes literal, or a string literal as group 1. */
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"|x'[^']*+'|((?:'[^']*+')++)");

@@ -3,6 +3,8 @@ package io.biplane.sql.ddl;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.style.TextSettings;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -14,5 +16,6 @@ import java.util.function.Supplier;
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
  */
+@NullMarked
 public record SchemaSession(
         TextSettings settings, List<String> searchPath, Supplier<Promise<?>> leaseWait) {}

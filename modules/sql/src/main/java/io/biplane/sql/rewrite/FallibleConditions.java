@@ -6,6 +6,8 @@ import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
  * evaluates its hash keys, and its conditions on the right side alone, for all right rows;
  * {@code 10 / d > 1} must therefore wait for the conditions that correlate the two sides.
  */
+@NullMarked
 final class FallibleConditions {
     /** Functions that return a value for all arguments. Any other one is assumed to fail. */
     private static final List<String> TOTAL = Stream.concat(

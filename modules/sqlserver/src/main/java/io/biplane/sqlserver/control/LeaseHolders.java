@@ -5,11 +5,14 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.util.TreeMap;
 
 /**
  * Waits until each SQL server of a virtual cluster has read its rows again, or has lost its lease.
  */
+@NullMarked
 final class LeaseHolders {
     private LeaseHolders() {}
 

@@ -12,6 +12,8 @@ import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
 import io.biplane.sqlserver.transaction.KvPort;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -22,6 +24,7 @@ import java.util.function.Function;
  * therefore relies on the last poll while the lease is held, and otherwise reads its user's row
  * before each statement. Called by the server and by its sessions, on one thread.
  */
+@NullMarked
 final class SessionUsers {
     private final TenantId tenant;
     private final DescriptorLeases leases;

@@ -2,6 +2,8 @@ package io.biplane.storage.file;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -17,6 +19,7 @@ import java.util.regex.Pattern;
  * @param first number of the oldest file
  * @param last number of the newest file; all between the two exist
  */
+@NullMarked
 record LogManifest(long first, long last) {
     private static final String FORMAT = "biplane-log-1";
     private static final Pattern TEXT =

@@ -5,12 +5,15 @@ import io.biplane.sql.types.KeyWriter;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.style.Utf8;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.nio.charset.StandardCharsets;
 
 /**
  * JSON, as which clients send parameters. Its values are JSONB; no column and no expression has it.
  * Its binary format is its text, without the version byte of JSONB.
  */
+@NullMarked
 public final class JsonKind extends Kind {
     public static final JsonKind JSON = new JsonKind();
 

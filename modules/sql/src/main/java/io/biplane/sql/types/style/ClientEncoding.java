@@ -1,9 +1,12 @@
 package io.biplane.sql.types.style;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.util.Locale;
 import java.util.Optional;
 
 /** The encodings that a client can ask for. Text is UTF-8 in both. */
+@NullMarked
 public enum ClientEncoding {
     /** Means no conversion; libpq asks for it in the C locale. */
     SQL_ASCII(0),
