@@ -210,10 +210,7 @@ class GoldenRunsCoverageTest {
 
     @Test
     void when_aCauseExists_then_aRunIsExplainedByIt() {
-        assertCovered(
-                "cause/",
-                Arrays.stream(Cause.Kind.values()).map(GoldenRunsCoverageTest::word),
-                (word, file) -> has(file, "^        " + word + ": "));
+        assertCovered("cause/", causes(), (word, file) -> has(file, "^        " + word + ": "));
     }
 
     /** A word that every story has would explain nothing. */
@@ -224,10 +221,17 @@ class GoldenRunsCoverageTest {
                 .forEach(
                         file -> stories.computeIfAbsent(setting(file), setting -> new ArrayList<>())
                                 .addAll(causesByStep(file)));
-        assertThat(Arrays.stream(Cause.Kind.values()).map(GoldenRunsCoverageTest::word))
+        assertThat(causes())
                 .allMatch(cause -> stories.values().stream()
                         .anyMatch(alike -> alike.stream().anyMatch(one -> one.contains(cause))
                                 && alike.stream().anyMatch(one -> !one.contains(cause))));
+    }
+
+    /** All but the default for stages without a rule, which no scenario has to reach. */
+    private static Stream<String> causes() {
+        return Arrays.stream(Cause.Kind.values())
+                .filter(kind -> kind != Cause.Kind.STAGE)
+                .map(GoldenRunsCoverageTest::word);
     }
 
     private static String setting(RunFile file) {

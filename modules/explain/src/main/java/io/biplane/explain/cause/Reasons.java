@@ -90,6 +90,9 @@ public final class Reasons {
         if (gap.isPresent() && gap.get().nanosWithin(due, done) >= most.nanos() / 2) {
             List<Cause> chain =
                     new ArrayList<>(isLookup ? lookedUp(most) : unanswered(path, due, gap.get()));
+            if (most.part() == Part.STAGE) {
+                chain.addAll(0, ofStep(most));
+            }
             chain.addAll(leases.of(gap.get()));
             if (gap.get().next().isPresent() && done - gap.get().untilNanos() >= TOLD_NANOS_MIN) {
                 within(whole, gap.get().untilNanos(), done).stream()
@@ -110,7 +113,8 @@ public final class Reasons {
                 && (most.part() == Part.REFUSED || gap.get().holder().equals(machine(most)))) {
             String unanswered = MachineReasons.waited(Kind.NETWORK) + machine(most);
             chain.addAll(Chains.inTurn(
-                    EnumSet.of(Part.PROPOSE, Part.QUORUM, Part.REFUSED).contains(most.part())
+                    EnumSet.of(Part.PROPOSE, Part.QUORUM, Part.REFUSED, Part.STAGE)
+                                    .contains(most.part())
                             ? ofStep(most)
                             : one(most, Kind.NETWORK, unanswered),
                     leases.end(gap.get())));
@@ -265,6 +269,11 @@ public final class Reasons {
             case LATCH -> latch(step);
             case REFUSED -> refusals.refused(step);
             case LEASE -> refusals.onItsWay(step);
+            case STAGE ->
+                one(
+                        step,
+                        Kind.STAGE,
+                        "requests on " + step.host() + " waited in stage " + step.about());
             case THINK ->
                 one(step, Kind.BACKLOG, "its client thought between statements ('think')");
             case QUEUE, MORE -> one(step, Kind.BACKLOG, "its client was busy");

@@ -1,5 +1,6 @@
 package io.biplane.explain.path;
 
+import io.biplane.base.id.RangeId;
 import io.biplane.kv.change.KvStage;
 import io.biplane.kvserver.change.Behind;
 import io.biplane.kvserver.change.ReplicaStage;
@@ -14,6 +15,7 @@ import io.biplane.testbed.detail.RawSample;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -172,6 +174,7 @@ final class PathReader {
                         case CONNECTED -> Part.QUEUE;
                         case SEND -> Part.SEND;
                         case THINK -> Part.THINK;
+                        default -> Part.STAGE;
                     });
         } else if (mark.stage() instanceof SqlStage stage) {
             isInFlow = stage == SqlStage.FLOW_WORK;
@@ -184,6 +187,7 @@ final class PathReader {
                 case FLOW_ROWS -> Optional.of(Part.ANSWER);
                 case RESULT -> Optional.of(Part.RESULT);
                 case BATCH, COORDINATE, PLANNED -> Optional.empty();
+                default -> Optional.of(Part.STAGE);
             };
         } else if (mark.stage() instanceof KvStage stage) {
             return switch (stage) {
@@ -191,11 +195,12 @@ final class PathReader {
                 case ASK -> Optional.of(Part.ASK);
                 case ANSWERED -> Optional.empty();
                 case FINISHED -> Optional.of(isInFlow ? Part.FLOW : Part.SESSION);
+                default -> Optional.of(Part.STAGE);
             };
+        } else if (mark.stage() instanceof ReplicaStage stage) {
+            return part(stage);
         }
-        return mark.stage() == Forgotten.MIDDLE
-                ? Optional.of(Part.MORE)
-                : part((ReplicaStage) mark.stage());
+        return Optional.of(mark.stage() == Forgotten.MIDDLE ? Part.MORE : Part.STAGE);
     }
 
     private static Optional<Part> part(ReplicaStage stage) {
@@ -210,6 +215,7 @@ final class PathReader {
             case LOG_WRITTEN -> Optional.of(Part.QUORUM);
             case REFUSED -> Optional.of(Part.REFUSED);
             case ANSWERED -> Optional.of(Part.ANSWER);
+            default -> Optional.of(Part.STAGE);
         };
     }
 
@@ -227,7 +233,16 @@ final class PathReader {
                 mark.about().toString();
             case ANSWER -> mark.stage() == ReplicaStage.ANSWERED ? lastAsker() : "";
             case QUEUE, SESSION, ROUTE, RESULT, THINK, MORE -> "";
+            case STAGE -> stageAndTarget(mark);
         };
+    }
+
+    private String stageAndTarget(StageReached mark) {
+        String target = mark.about() instanceof RangeId id
+                ? rangeNames.apply(SimClusters.beside(mark.host(), id))
+                : mark.about().toString();
+        String stage = mark.stage().name().toLowerCase(Locale.ROOT);
+        return target.isEmpty() ? stage : stage + " for " + target;
     }
 
     /** The node that has asked a replica last; empty when none has. */

@@ -114,7 +114,10 @@ final class Requests {
      */
     record Added(StageReached sameWay, StageReached latest) {}
 
-    /** The way a mark belongs to; empty for the cluster's own requests. */
+    /**
+     * The way to add a mark to; empty for the cluster's own requests, and if nothing is left to
+     * add.
+     */
     private Optional<Way> wayOf(StageReached mark, Object request) {
         if (mark.stage() instanceof ClientStage) {
             String client = (String) request;
@@ -135,14 +138,19 @@ final class Requests {
                             .map(from -> begin(request, from, mark));
                 case FLOW_WORK, FLOW_ROWS, FLOW_ENDED -> known(mark, request);
                 case WAIT_FOR_NODE, WAIT_FOR_DESCRIPTOR_LEASE, COORDINATED -> known(mark, request);
+                default -> addUnlisted(mark, request);
             };
         } else if (mark.stage() instanceof KvStage stage) {
             return switch (stage) {
                 case ROUTE, FINISHED -> known(mark, request);
                 case ASK, ANSWERED -> part(request, ((Asked) mark.about()).range(), mark);
+                default -> addUnlisted(mark, request);
             };
         }
-        return switch ((ReplicaStage) mark.stage()) {
+        if (!(mark.stage() instanceof ReplicaStage stage)) {
+            return addUnlisted(mark, request);
+        }
+        return switch (stage) {
             case WAIT_FOR_LEASE, EVALUATE, READ, REFUSED, ANSWERED ->
                 part(request, (RangeId) mark.about(), mark);
             case WAIT_FOR_LATCH, LATCH_FREED ->
@@ -155,7 +163,34 @@ final class Requests {
             }
             case LOG_WRITE, LOG_WRITTEN ->
                 known(mark, request).filter(way -> isOfProposer(mark, way));
+            default -> addUnlisted(mark, request);
         };
+    }
+
+    /** Adds a stage without a rule to its request's way, unless that request is over. */
+    private Optional<Way> addUnlisted(StageReached mark, Object request) {
+        Object target = withMachine(mark).about();
+        Object about = target instanceof RangeId ? target : target.toString();
+        sender(mark, request)
+                .or(() -> Optional.ofNullable(clients.get(request)))
+                .filter(way -> !way.isOver())
+                .map(way -> request instanceof TxnId ? partOf(way, request, mark) : way)
+                .ifPresent(way -> way.add(new StageReached(
+                        mark.atNanos(),
+                        mark.queuedNanos(),
+                        new UnlistedStage(mark.stage().name()),
+                        mark.host(),
+                        about,
+                        mark.cause())));
+        return Optional.empty();
+    }
+
+    /** A batch waits in its part at the range that the mark names, or else at the mark's host. */
+    private Way partOf(Way batch, Object id, StageReached mark) {
+        Optional<Way> named = mark.about() instanceof RangeId range
+                ? known(mark, new Part(id, range))
+                : Optional.empty();
+        return named.orElseGet(() -> batch.partAt(mark.host()));
     }
 
     /** Only the proposer's log writes are steps; the others' are what it waits for then. */

@@ -45,7 +45,7 @@ final class Way implements Item {
         return client;
     }
 
-    /** The latest mark of its own; {@link StageReached#NONE} before the first. */
+    /** The latest mark of its own at a listed stage; {@link StageReached#NONE} before the first. */
     StageReached last() {
         return last;
     }
@@ -68,7 +68,8 @@ final class Way implements Item {
             allWaitedFor(mark);
         }
         items.add(item);
-        if (item instanceof StageReached mark) {
+        // An unlisted stage must not reopen a way, or hide which listed stage it is in.
+        if (item instanceof StageReached mark && !(mark.stage() instanceof UnlistedStage)) {
             last = mark;
             root.latest = mark;
         }
@@ -99,6 +100,23 @@ final class Way implements Item {
             }
         }
         items.subList(0, inForce).clear();
+    }
+
+    /**
+     * The part of this batch that is under way at a host, the newest if there are several; this way
+     * if there is none.
+     */
+    Way partAt(String host) {
+        for (int i = items.size() - 1; i >= 0; i--) {
+            if (items.get(i) instanceof Way part && !part.isOver() && part.isAt(host)) {
+                return part;
+            }
+        }
+        return this;
+    }
+
+    private boolean isAt(String host) {
+        return host.equals(last.stage() == KvStage.ASK ? last.about() : last.host());
     }
 
     boolean isOver() {

@@ -8,6 +8,9 @@
  * ({@link io.biplane.explain.path.Way}). {@link io.biplane.explain.path.Losses} keeps what the
  * network lost meanwhile.
  *
+ * <p>A stage that this package has no rule for is reported by its name and its target, so the
+ * switches over stages have a default.
+ *
  * <p>Invariants: only looks, on the simulation's thread; the run is the same without it. Of the
  * operations due in a tenth of a second only the slowest of a load is kept. An operation whose
  * requests go several ways at once is where the one is that ends last; one that waits for a latch

@@ -9,7 +9,7 @@ import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.RawSample;
 
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,11 +86,16 @@ public final class PathPicture {
 
     /** Of a way of many short steps, the part that took most of it. */
     private static String mostly(OperationPath path) {
-        Map<OperationPath.Part, Long> nanos = new EnumMap<>(OperationPath.Part.class);
-        path.steps().forEach(step -> nanos.merge(step.part(), step.nanos(), Long::sum));
+        Map<String, Long> nanos = new LinkedHashMap<>();
+        for (OperationPath.Step step : path.steps()) {
+            String words = step.part() == OperationPath.Part.STAGE
+                    ? step.words()
+                    : step.part().words();
+            nanos.merge(words, step.nanos(), Long::sum);
+        }
         return nanos.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
-                .map(most -> most.getKey().words() + ", " + length(most.getValue()) + " in all")
+                .map(most -> most.getKey() + ", " + length(most.getValue()) + " in all")
                 .orElse("");
     }
 
@@ -111,7 +116,8 @@ public final class PathPicture {
                     PROPOSE,
                     PROCESSOR,
                     NOTIFY,
-                    DESCRIPTOR_LEASE -> "#ffd08a";
+                    DESCRIPTOR_LEASE,
+                    STAGE -> "#ffd08a";
             case SEND, SESSION, HELP, FLOW, ROUTE, ASK, EVALUATE, ANSWER, RESULT -> "#a9d1ff";
             case READ, SYNC, QUORUM -> "#b2e2bd";
             case THINK, MORE -> "#e2e2e2";

@@ -44,6 +44,8 @@ public record Cause(Kind kind, long atNanos, String text) {
         FLOW,
         /** A SQL server may still use what a schema change has replaced. */
         DESCRIPTOR_LEASE,
+        /** A wait without a kind of its own; the text names its stage and its target. */
+        STAGE,
         /** Clients have no session. */
         SESSION,
         /** Many operations wait, each for the one before it. */

@@ -128,6 +128,8 @@ public record OperationPath(
         RESULT("on the way to the client"),
         /** The client takes its time between two statements. */
         THINK("waits while the client thinks"),
+        /** Any stage without a part of its own; about its name and its target. */
+        STAGE("waits in stage"),
         /** Too much happened to be kept: more of what stands before and after. */
         MORE("goes on like this");
 
