@@ -432,7 +432,8 @@ class ActionTest {
     @Test
     void when_aWorkflowIsTakenFromTheDocuments_then_itsStepRuns() throws Exception {
         Matcher blocks = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../../docs/swarm.md")));
+                .matcher(Files.readString(Path.of("../../docs/swarm.md"))
+                        .split("## GitHub action")[1]);
         int count = 0;
         while (blocks.find()) {
             for (Map<String, String> with : Action.uses(blocks.group(1))) {

@@ -27,7 +27,9 @@ class ViolationPageTest {
     @Test
     @Tag("slow")
     void the_page_shows_a_real_violation(@TempDir Path folder) throws IOException {
-        String page = Files.readString(Path.of("..", "..", "docs", "debugging.md"));
+        String page = Files.readString(Path.of("..", "..", "docs", "debugging.md"))
+                .split("## Reading a failure")[1]
+                .split("\n## ")[0];
         assertThat(Launched.run(Cleaning.class, folder.resolve("search"), "biplane.seeds", "1")
                         .messages()
                         .get(0))
