@@ -2,6 +2,7 @@ package io.biplane.kernel.akka;
 
 import akka.actor.ExtendedActorSystem;
 import akka.actor.InternalActorRef;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Adapter;
 import akka.dispatch.Mailbox;
@@ -53,6 +54,11 @@ public final class StalledActors {
         waiting.put(path, mailbox);
         held.add(path);
         return true;
+    }
+
+    /** Whether the actor is stalled. */
+    public boolean contains(ActorRef<?> actor) {
+        return !paths.isEmpty() && paths.contains(actor.path().toStringWithoutAddress());
     }
 
     /** Whether an actor of that path has ever had to wait. */

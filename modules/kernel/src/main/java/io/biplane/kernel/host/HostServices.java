@@ -1,5 +1,6 @@
 package io.biplane.kernel.host;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 
 import io.biplane.base.random.SimRandom;
@@ -89,6 +90,12 @@ public interface HostServices {
      * to run.
      */
     void exit();
+
+    /**
+     * Whether a fault has stalled an actor of this process. Code that bypasses an actor's mailbox
+     * for speed must use the mailbox meanwhile, so that the fault stops its work too.
+     */
+    boolean isStalled(ActorRef<?> actor);
 
     /** The services of the host that runs {@code system}. */
     static HostServices of(ActorSystem<?> system) {

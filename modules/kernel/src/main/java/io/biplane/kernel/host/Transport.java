@@ -6,6 +6,7 @@ import io.biplane.kernel.trace.TraceName;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * A process's hand on the network: messages to named services on other hosts, in order per
@@ -27,6 +28,13 @@ public interface Transport {
      * replaces an earlier one.
      */
     <M> void bind(String service, ActorRef<M> target);
+
+    /**
+     * Like {@link #bind}, for a service that several actors share. The router is called when a
+     * message arrives, outside any actor and also while the process is paused, so it must do
+     * nothing but choose an actor and send to it.
+     */
+    <M> void route(String service, Class<M> type, Consumer<M> router);
 
     /** Ends what {@link #bind} began. Later messages to the service are refused. */
     void unbind(String service);

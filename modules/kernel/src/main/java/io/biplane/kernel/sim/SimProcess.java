@@ -241,6 +241,11 @@ final class SimProcess extends Peer implements HostServices {
     }
 
     @Override
+    public boolean isStalled(akka.actor.typed.ActorRef<?> actor) {
+        return host.stalledActors().contains(actor);
+    }
+
+    @Override
     public void emit(StateChange change) {
         if (isAlive()) {
             loop.trace().stateChanged(loop.nowNanos(), hostName(), change);

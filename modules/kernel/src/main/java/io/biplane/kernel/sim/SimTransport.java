@@ -11,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** A process's hand on the simulated network. */
 final class SimTransport implements Transport {
     private final SimProcess process;
-    private final TreeMap<String, ActorRef<Object>> services = new TreeMap<>();
+    private final TreeMap<String, Consumer<Object>> services = new TreeMap<>();
     private final List<ActorRef<PeerLost>> listeners = new ArrayList<>();
 
     SimTransport(SimProcess process) {
@@ -24,7 +25,12 @@ final class SimTransport implements Transport {
 
     @Override
     public <M> void bind(String service, ActorRef<M> target) {
-        services.put(service, target.unsafeUpcast());
+        services.put(service, target.<Object>unsafeUpcast()::tell);
+    }
+
+    @Override
+    public <M> void route(String service, Class<M> type, Consumer<M> router) {
+        services.put(service, message -> router.accept(type.cast(message)));
     }
 
     @Override
@@ -69,11 +75,11 @@ final class SimTransport implements Transport {
 
     /** Hands a message to a service of this process; false when there is none. */
     boolean deliver(String service, Object message) {
-        ActorRef<Object> target = services.get(service);
+        Consumer<Object> target = services.get(service);
         if (target == null) {
             return false;
         }
-        target.tell(message);
+        target.accept(message);
         return true;
     }
 

@@ -138,6 +138,13 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         requests.onRead(ticket);
     }
 
+    void receive(Replica.Received received) {
+        context.services().charge(context.costs().rpcNanos());
+        if (context.node().ports().door().admits(received.sentAt(), received.from())) {
+            step(received.from(), received.messages());
+        }
+    }
+
     void step(NodeId from, List<RaftMessage> messages) {
         for (RaftMessage message : messages) {
             if (message.to().value() != core().self().value()) {

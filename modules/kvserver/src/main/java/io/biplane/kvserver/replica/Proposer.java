@@ -126,7 +126,10 @@ final class Proposer {
             }
             return;
         }
-        ProposalResult result = group.core().propose(command, nowNanos);
+        // Followers act on a trigger, such as a new lease, so they need its commit at once.
+        ProposalResult result = command.trigger() instanceof Trigger.None
+                ? group.core().proposeQuietly(command, nowNanos)
+                : group.core().propose(command, nowNanos);
         if (result instanceof ProposalResult.NotLeader) {
             group.leaderNode()
                     .filter(leader -> !leader.equals(context.self()))

@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.StashBuffer;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kernel.trace.TraceName;
@@ -53,6 +54,14 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     /** Raft messages from the range's replica on another node, in order. */
     @TraceName("replica.step")
     public record Step(NodeId from, List<RaftMessage> messages) implements Command {}
+
+    /**
+     * Raft messages straight from the network. The replica pays for receiving them, and drops them
+     * if the sender's clock is too far ahead.
+     */
+    @TraceName("replica.received")
+    public record Received(NodeId from, Timestamp sentAt, List<RaftMessage> messages)
+            implements Command {}
 
     /** A leaseholder that does not lead wants its command appended. */
     @TraceName("replica.append")
@@ -250,6 +259,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     @Override
     public Receive<Command> createReceive() {
         return ReceiveByClass.<Command>builder()
+                .onMessage(Received.class, m -> after(() -> replica.receive(m)))
                 .onMessage(Step.class, this::onStep)
                 .onMessage(Execute.class, this::onExecute)
                 .onMessage(Append.class, this::onAppend)

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.command.Outgoing;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
@@ -35,7 +36,8 @@ public record ReplicaNode(
      *
      * @param store their parent
      * @param snapshots brings snapshots to other nodes
-     * @param sender takes messages for peers; leaves them to the store's next flush
+     * @param sender takes messages for peers
+     * @param door admits the timestamps of Raft messages from peers
      * @param isConnected whether there is a connection with a peer, as far as this node knows
      * @param liveness raises epochs and heartbeats this node
      * @param observer watches the whole simulation
@@ -44,6 +46,7 @@ public record ReplicaNode(
             ActorRef<ReplicaNotice> store,
             ActorRef<SnapshotTransfers.Command> snapshots,
             RaftSender sender,
+            ClockDoor door,
             Predicate<NodeId> isConnected,
             LivenessPort liveness,
             ReplicaObserver observer) {}

@@ -1,8 +1,9 @@
 package io.biplane.kvserver.store;
 
+import akka.actor.typed.ActorRef;
+
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
-import io.biplane.base.key.Timestamp;
 import io.biplane.kvserver.command.Outgoing;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
@@ -16,38 +17,83 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Messages between replicas of different nodes: collected a peer, sent in one envelope a flush,
- * sorted out on arrival.
+ * Messages between replicas of different nodes. Appends and their replies leave at once, and go
+ * straight to their replica on arrival. Other messages, above all the heartbeats of many ranges,
+ * are collected per peer and sent in one envelope per flush. The two kinds may overtake each other,
+ * which Raft tolerates. While a fault stalls the store, everything waits for it.
  */
 final class RaftTransport {
     private final StoreSetup setup;
+    private final ActorRef<?> store;
     /** Orders a flush; once for all mail that waits. */
     private final Runnable flushOrder;
 
     private final TreeMap<NodeId, List<RaftEnvelope.Item>> outbound = new TreeMap<>();
 
-    RaftTransport(StoreSetup setup, Runnable flushOrder) {
+    RaftTransport(StoreSetup setup, ActorRef<?> store, Runnable flushOrder) {
+        this.store = store;
         this.setup = setup;
         this.flushOrder = flushOrder;
     }
 
     /** Takes messages of one range for peers. */
     void add(RangeId range, List<Outgoing> messages) {
-        if (outbound.isEmpty()) {
-            flushOrder.run();
-        }
         for (Outgoing message : messages) {
-            outbound.computeIfAbsent(message.to(), node -> new ArrayList<>())
-                    .add(new RaftEnvelope.Item(range, message));
+            RaftEnvelope.Item item = new RaftEnvelope.Item(range, message);
+            if (isReplication(message) && !message.to().equals(setup.self()) && !isStalled()) {
+                setup.cluster().nodes().send(message.to(), Store.SERVICE, seal(List.of(item)));
+                continue;
+            }
+            if (outbound.isEmpty()) {
+                flushOrder.run();
+            }
+            outbound.computeIfAbsent(message.to(), node -> new ArrayList<>()).add(item);
         }
+    }
+
+    private static boolean isReplication(Outgoing message) {
+        return message instanceof Outgoing.Raft raft
+                && (raft.message() instanceof RaftMessage.AppendRequest
+                        || raft.message() instanceof RaftMessage.AppendReply
+                        || raft.message() instanceof RaftMessage.AppendRejection);
+    }
+
+    private boolean isStalled() {
+        return setup.services().isStalled(store);
+    }
+
+    private RaftEnvelope seal(List<RaftEnvelope.Item> items) {
+        setup.services().charge(setup.settings().costs().rpcNanos());
+        return new RaftEnvelope(setup.self(), setup.views().clock().now(), items);
+    }
+
+    /**
+     * Passes an envelope with a single Raft message to its replica, if that is running here. Only
+     * reads, so it may be called outside the store's actor.
+     *
+     * @return false if the store has to handle the envelope
+     */
+    boolean deliverDirectly(RaftEnvelope envelope, Replicas replicas) {
+        if (isStalled()
+                || envelope.items().size() != 1
+                || !(envelope.items().get(0).message() instanceof Outgoing.Raft raft)) {
+            return false;
+        }
+        Optional<Hosted> hosted = replicas.find(envelope.items().get(0).range());
+        if (hosted.isEmpty() || hosted.get().replicaId() != raft.message().to().value()) {
+            return false;
+        }
+        hosted.get()
+                .ref()
+                .tell(new Replica.Received(
+                        envelope.from(), envelope.sentAt(), List.of(raft.message())));
+        return true;
     }
 
     /** Sends one envelope to each peer there is mail for. */
     void flush(Consumer<RaftEnvelope> toSelf) {
-        Timestamp sentAt = setup.views().clock().now();
         for (Map.Entry<NodeId, List<RaftEnvelope.Item>> mail : outbound.entrySet()) {
-            setup.services().charge(setup.settings().costs().rpcNanos());
-            RaftEnvelope envelope = new RaftEnvelope(setup.self(), sentAt, mail.getValue());
+            RaftEnvelope envelope = seal(mail.getValue());
             if (mail.getKey().equals(setup.self())) {
                 toSelf.accept(envelope);
             } else {

@@ -9,6 +9,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.bootstrap.RangeSeed;
@@ -54,7 +55,8 @@ final class Replicas {
             StoreSetup setup,
             ActorRef<ReplicaNotice> notices,
             ActorRef<SnapshotTransfers.Command> snapshots,
-            ReplicaNode.RaftSender sender) {
+            ReplicaNode.RaftSender sender,
+            ClockDoor door) {
         this.context = context;
         this.setup = setup;
         this.node = new ReplicaNode(
@@ -67,6 +69,7 @@ final class Replicas {
                         notices,
                         snapshots,
                         sender,
+                        door,
                         setup::isConnected,
                         setup.ports().liveness(),
                         setup.observer()));

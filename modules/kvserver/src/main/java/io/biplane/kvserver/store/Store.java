@@ -35,9 +35,10 @@ import java.util.TreeSet;
 /**
  * One node's store: parent of its replicas, their transport, their alarm clock.
  *
- * <p>Bound as service {@value #SERVICE}. One packet a peer a flush carries all groups' messages;
- * one timer a node serves all groups' deadlines; a group that sleeps costs nothing here. A replica
- * that fails fails the store, and with it the node.
+ * <p>Bound as service {@value #SERVICE}. Appends and their replies travel directly between
+ * replicas; one packet per peer and flush carries all groups' other messages; one timer a node
+ * serves all groups' deadlines; a group that sleeps costs nothing here. A replica that fails fails
+ * the store, and with it the node.
  */
 public final class Store extends AbstractBehavior<Store.Command> {
     /** Name under which peers' stores reach it. */
@@ -161,8 +162,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 context.messageAdapter(ReplicaNotice.class, FromReplica::new);
         ActorRef<Command> self = context.getSelf();
         this.door = new ClockDoor(setup.views().clock(), setup.services()::emit, SERVICE);
-        this.transport = new RaftTransport(setup, () -> self.tell(Flush.INSTANCE));
-        this.replicas = new Replicas(context, setup, notices, snapshots(context), transport::add);
+        this.transport = new RaftTransport(setup, self, () -> self.tell(Flush.INSTANCE));
+        this.replicas =
+                new Replicas(context, setup, notices, snapshots(context), transport::add, door);
         this.addressing = new Addressing(
                 setup, context.messageAdapter(BatchAnswer.class, RecordAnswered::new));
         this.deadlines = new Deadlines(range -> replicas.tell(range, Replica.Tick.INSTANCE));
@@ -202,9 +204,11 @@ public final class Store extends AbstractBehavior<Store.Command> {
 
     private void begin() {
         ActorRef<Command> self = getContext().getSelf();
-        setup.services()
-                .transport()
-                .bind(SERVICE, getContext().messageAdapter(RaftEnvelope.class, Received::new));
+        setup.services().transport().route(SERVICE, RaftEnvelope.class, envelope -> {
+            if (!transport.deliverDirectly(envelope, replicas)) {
+                self.tell(new Received(envelope));
+            }
+        });
         tellOfPeers(self);
         setup.views().version().onChange(version -> self.tell(LeaseKindsChanged.INSTANCE));
         setup.views()

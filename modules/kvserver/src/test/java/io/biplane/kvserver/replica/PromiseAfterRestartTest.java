@@ -15,6 +15,7 @@ import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kv.address.Locality;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.config.NodeView;
@@ -147,6 +148,7 @@ class PromiseAfterRestartTest {
                                 nobody.narrow(),
                                 nobody.narrow(),
                                 (range, messages) -> {},
+                                new ClockDoor(views.clock(), services::emit, "raft"),
                                 peer -> true,
                                 new Unasked(),
                                 ReplicaObserver.NONE)));

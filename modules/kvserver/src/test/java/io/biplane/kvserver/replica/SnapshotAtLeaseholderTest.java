@@ -69,6 +69,8 @@ class SnapshotAtLeaseholderTest {
             cluster.put(holder, KEY, "before");
             cluster.run(SECONDS / 10);
             Runnable hear = cluster.deafen(target, KEY);
+            // A follower that lags keeps the group awake, so the leader notices its silence.
+            cluster.put(holder, OTHER, "missed");
             read(cluster, holder, 5 * SECONDS);
             transfer(cluster, holder, target);
             cluster.run(SECONDS / 2);

@@ -188,7 +188,7 @@ class JournalErasureTest {
             change(cluster, Optional.of(new NodeId(node)), Optional.empty());
             cluster.run(2 * SECONDS);
             cluster.ask(1, new KvRequest.Put(KEY, new byte[ROW_BYTES]));
-            cluster.run(100 * MILLIS);
+            cluster.run(2 * SECONDS); // followers apply it after the next heartbeat
             long before = used(cluster, node);
             cluster.host(node).begin(new HostFault.TornTails());
             change(cluster, Optional.empty(), Optional.of(new NodeId(node)));

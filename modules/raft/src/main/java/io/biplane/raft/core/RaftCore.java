@@ -149,6 +149,19 @@ public final class RaftCore {
         return new ProposalResult.Accepted(s.term, s.replication.appendAsLeader(payload));
     }
 
+    /**
+     * Proposes an entry that only the leader waits for. Followers learn of its commit with the next
+     * entry, or within a heartbeat interval. This saves an empty append and its reply per follower.
+     */
+    public ProposalResult proposeQuietly(Payload payload, long nowNanos) {
+        Optional<ProposalResult> refusal = refuseProposal(payload);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        s.quiescence.wake(nowNanos);
+        return new ProposalResult.Accepted(s.term, s.replication.appendQuietly(payload));
+    }
+
     /** Proposes several entries at once, all or none; the result's index is the last one's. */
     public ProposalResult proposeAll(List<? extends Payload> payloads, long nowNanos) {
         Optional<ProposalResult> refusal = refuseProposal(payloads.get(0));

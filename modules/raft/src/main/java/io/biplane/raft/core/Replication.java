@@ -31,6 +31,12 @@ final class Replication {
     /** Index of the first entry of this leader's term. */
     private long firstIndexOfTerm;
 
+    /**
+     * Followers get an empty append as soon as entries up to this index commit. Later commits
+     * travel with the next entries, or at the next heartbeat. Invariant: at most the last index.
+     */
+    private long noticeIndex;
+
     Replication(RaftState state) {
         this.s = state;
     }
@@ -84,10 +90,19 @@ final class Replication {
         return index;
     }
 
+    /** Like {@link #appendAsLeader}, but followers need not learn of its commit at once. */
+    long appendQuietly(Payload payload) {
+        long before = noticeIndex;
+        long index = appendAsLeader(payload);
+        noticeIndex = before;
+        return index;
+    }
+
     /** Appends one entry of this leader without telling the observer; returns its index. */
     long append(Payload payload) {
         long index = s.appendOwn(payload).index();
         uncommittedBytes += payload.sizeBytes();
+        noticeIndex = index;
         dirty = true;
         if (s.has(PlantedBug.COUNT_SELF_BEFORE_DURABLE) && s.tracker.contains(s.self)) {
             s.tracker.of(s.self).onMatched(index);
@@ -139,6 +154,7 @@ final class Replication {
      * the group.
      */
     void announceCommit(long nowNanos) {
+        noticeIndex = Math.max(noticeIndex, s.log.committedIndex());
         flush(nowNanos);
     }
 
@@ -151,7 +167,8 @@ final class Replication {
             }
             boolean hasEntries = previousIndex < s.log.lastIndex();
             boolean owesCommit =
-                    Math.min(s.log.committedIndex(), previousIndex) > progress.sentCommitIndex();
+                    Math.min(Math.min(s.log.committedIndex(), noticeIndex), previousIndex)
+                            > progress.sentCommitIndex();
             if (!hasEntries && !owesCommit && !progress.isSendWanted()) {
                 return;
             }
@@ -276,6 +293,9 @@ final class Replication {
 
     /** Sends heartbeats to all who need one. */
     void beat(long nowNanos) {
+        if (noticeIndex < s.log.committedIndex()) {
+            announceCommit(nowNanos);
+        }
         boolean anybody = false;
         for (int i = 0; i < s.tracker.size(); i++) {
             Progress progress = s.tracker.at(i);

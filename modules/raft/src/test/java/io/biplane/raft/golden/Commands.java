@@ -35,6 +35,7 @@ import java.util.function.Consumer;
  * node 4                        makes a newcomer that knows nothing
  * timeout 2 0ms                 what replica 2 draws on top of the 2 s
  * campaign 1 · forget-leader 1 · priority 2 never · propose 1 a b c · read 1 7 · transfer 1 2
+ * propose-quietly 1 a           followers get no notice of its commit
  * change 1 +4 -3 ~5 [explicit]  + voter, - remove, ~ learner; "leave 1" leaves a joint one
  * deliver [from=] [to=] [kind=] [count=]
  *                               delivers what is posted now, once; "stabilize" until all is quiet
@@ -155,6 +156,10 @@ final class Commands {
         onActor("campaign", (line, actor) -> actor.alive().campaign(stage.nowNanos()));
         onActor("forget-leader", (line, actor) -> actor.alive().forgetLeader());
         onActor("propose", this::propose);
+        onActor(
+                "propose-quietly",
+                (line, actor) -> tell(actor.alive()
+                        .proposeQuietly(new Text(line.words().get(2)), stage.nowNanos())));
         onActor(
                 "read",
                 (line, actor) -> tell(actor.alive().readIndex(line.id(2), stage.nowNanos())));

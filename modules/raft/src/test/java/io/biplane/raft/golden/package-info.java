@@ -14,7 +14,7 @@
  * pre-vote           prevote prevote_stalled_disk
  * check-quorum       check_quorum forget_leader
  * priority           priority priority_order priority_never
- * replication        conflict replication_lost
+ * replication        conflict replication_lost quiet_commit
  * flow control       flow_control flow_control_lost flow_control_bytes
  * asynchronous disk  async_persistence async_crash
  * leader transfer    transfer transfer_abort transfer_abort_leased transfer_retarget transfer_late
