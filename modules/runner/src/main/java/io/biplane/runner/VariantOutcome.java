@@ -367,23 +367,23 @@ final class VariantOutcome {
         Finding finding = interrupted && check.kind().needsLoad()
                 ? LoadChecks.INTERRUPTED
                 : LoadChecks.demanded(check, find(seen, check));
+        List<Integer> witnesses = finding.witnesses().stream()
+                .map(loads.history().events()::indexOf)
+                .filter(index -> index >= 0)
+                .sorted()
+                .toList();
         return new CheckResult(
                 check.label(),
                 CheckResult.Kind.ALWAYS,
                 finding.outcome(),
                 finding.detail(),
                 finding.atNanos(),
-                pointer(finding),
+                witnesses.stream()
+                        .max(Comparator.naturalOrder())
+                        .map(index -> "history.jsonl:" + (index + 1)),
                 finding.signature(),
-                check.position());
-    }
-
-    private Optional<String> pointer(Finding finding) {
-        return finding.witnesses().stream()
-                .map(loads.history().events()::indexOf)
-                .filter(index -> index >= 0)
-                .max(Comparator.naturalOrder())
-                .map(index -> "history.jsonl:" + (index + 1));
+                check.position(),
+                witnesses);
     }
 
     /**

@@ -106,6 +106,7 @@ public final class Reasons {
             chain.add(new Cause(
                     Kind.BACKLOG, due, "its client was busy with operations due before it"));
         }
+        List<Cause> rerun = RerunReasons.of(troubles, path, due, done, EXPLAINING_SHARE);
         // A lease that lapses for a moment and stays where it is has not made the wait.
         if (gap.isPresent()
                 && !gap.get().isLapse()
@@ -119,6 +120,14 @@ public final class Reasons {
                             : one(most, Kind.NETWORK, unanswered),
                     leases.end(gap.get())));
             leases.stranded(most, gap.get()).ifPresent(chain::add);
+        } else if (!rerun.isEmpty()) {
+            chain.addAll(rerun);
+            // One wait may have been long too, or a fault may have lengthened each.
+            List<Cause> ofWait = ofStep(sinceGatewayEnded(whole, most));
+            if (path.longest().nanos() >= knownNanos(path) * EXPLAINING_SHARE
+                    || Chains.addsStep(ofWait, rerun)) {
+                chain.addAll(ofWait);
+            }
         } else if (most.nanos() >= knownNanos(path) * EXPLAINING_SHARE) {
             helper(path, most).ifPresent(chain::add);
             chain.addAll(ofStep(sinceGatewayEnded(whole, most)));
@@ -196,7 +205,8 @@ public final class Reasons {
                 path.operation(),
                 path.error(),
                 steps,
-                path.strandedSinceNanos());
+                path.strandedSinceNanos(),
+                path.reruns());
     }
 
     /** What was waited for belongs to another node's part of a query. */

@@ -137,7 +137,9 @@ public record Troubles(
 
     private List<Trouble> conditions(String host, OperationPath.Step step) {
         List<Trouble> all = conditions(host, step.fromNanos(), step.untilNanos());
-        all.removeIf(condition -> condition.isOfServer() && isForReplica(step));
+        // A drain ends sessions, while the node's replicas go on serving.
+        all.removeIf(condition ->
+                (condition.isOfServer() || condition.kind() == Kind.SESSION) && isForReplica(step));
         return all;
     }
 

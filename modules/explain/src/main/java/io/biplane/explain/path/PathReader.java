@@ -80,7 +80,12 @@ final class PathReader {
                 followed.operation(),
                 followed.entry().error(),
                 steps,
-                List.copyOf(reader.strandedSinceNanos));
+                List.copyOf(reader.strandedSinceNanos),
+                followed.marks().stream()
+                        .filter(mark -> mark.stage() == SqlStage.RERUN)
+                        .map(mark -> new OperationPath.Rerun(
+                                mark.atNanos(), mark.host(), mark.about().toString()))
+                        .toList());
     }
 
     /** @param isAnswered whether it ends with a result that the client gets */
@@ -179,7 +184,7 @@ final class PathReader {
         } else if (mark.stage() instanceof SqlStage stage) {
             isInFlow = stage == SqlStage.FLOW_WORK;
             return switch (stage) {
-                case EXECUTE, FLOW_ENDED, COORDINATED -> Optional.of(Part.SESSION);
+                case EXECUTE, FLOW_ENDED, RERUN, COORDINATED -> Optional.of(Part.SESSION);
                 case WAIT_FOR_NODE -> Optional.of(Part.NOTIFY);
                 case WAIT_FOR_DESCRIPTOR_LEASE -> Optional.of(Part.DESCRIPTOR_LEASE);
                 case FLOW -> Optional.of(Part.HELP);

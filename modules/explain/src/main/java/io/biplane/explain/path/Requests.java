@@ -128,7 +128,7 @@ final class Requests {
         } else if (mark.stage() instanceof SqlStage stage) {
             return switch (stage) {
                 case EXECUTE -> sender(mark, begun((StatementId) request));
-                case PLANNED, RESULT -> sender(mark, request);
+                case PLANNED, RERUN, RESULT -> sender(mark, request);
                 case BATCH, COORDINATE -> {
                     sender(mark, mark.about()).ifPresent(from -> begin(request, from, mark));
                     yield Optional.empty();

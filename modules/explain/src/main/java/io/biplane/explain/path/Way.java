@@ -173,6 +173,7 @@ final class Way implements Item {
     /** Whether the branches before it were waited for, or given up. */
     private static boolean isResult(StageReached mark) {
         return mark.stage() == SqlStage.RESULT
+                || mark.stage() == SqlStage.RERUN
                 || mark.stage() == SqlStage.FLOW_ROWS
                 || mark.stage() == KvStage.FINISHED;
     }

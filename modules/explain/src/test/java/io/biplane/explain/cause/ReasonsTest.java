@@ -44,6 +44,7 @@ class ReasonsTest {
                 "",
                 List.of(new OperationPath.Step(
                         Part.ROUTE, "n1", "", 2 * SECOND, 7 * SECOND, true, List.of())),
+                List.of(),
                 List.of());
     }
 
@@ -97,6 +98,7 @@ class ReasonsTest {
                 new RawSample("kv", "write", 2 * SECOND, 12 * SECOND, RawSample.Ending.OK),
                 "",
                 List.of(step(Part.LEASE, "main.kv/1", 2, 8), step(Part.SYNC, "main.kv/1", 8, 12)),
+                List.of(),
                 List.of());
     }
 

@@ -41,6 +41,7 @@ public final class ShortSummary {
 
     private static final int HEADLINE_LINES_MAX = 3;
     private static final int ENTRY_LINES_MAX = 3;
+    private static final int CAUSE_LINES_MAX = 5;
     private static final int NAME_COLUMNS_MAX = 56;
     private static final String INDENT = "    ";
     private static final String FIGURES = " %9s %8s %9s %9s %9s";
@@ -210,7 +211,7 @@ public final class ShortSummary {
 
     private List<String> entry(String text) {
         List<String> lines = Screen.wrap(
-                style.plain(text), Screen.COLUMNS - INDENT.length() - 2, ENTRY_LINES_MAX);
+                style.plain(text), Screen.COLUMNS - INDENT.length() - 2, CAUSE_LINES_MAX);
         return hang(lines, "", 2);
     }
 

@@ -37,7 +37,8 @@ public final class DistributionPage {
         for (Section section : sections) {
             html.append("<h3>").append(Svg.escape(section.title()));
             html.append("</h3>\n<div class=\"wide\">");
-            html.append(DistributionPicture.draw(section.title(), section.curves()));
+            html.append(
+                    PageStyle.chart(DistributionPicture.draw(section.title(), section.curves())));
             html.append("</div>\n");
         }
         html.append("<h2>The same in figures</h2>\n<pre style=\"white-space:pre-wrap\">");

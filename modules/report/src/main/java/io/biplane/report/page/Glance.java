@@ -1,14 +1,13 @@
 package io.biplane.report.page;
 
-import io.biplane.report.picture.ClientOutages;
+import io.biplane.report.outline.ClientFigures;
+import io.biplane.report.outline.Durations;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Silences.Silence;
 
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /** The run in a few figures: a row for each load of each variant. */
@@ -23,9 +22,9 @@ final class Glance {
         boolean isCompared = result.variants().size() > 1;
         html.raw("<div class=\"wide\"><table cellpadding=\"4\"><tr>");
         html.raw(isCompared ? "<th></th>" : "");
-        html.raw("<th>load</th><th class=\"n\">answered</th><th class=\"n\">errors</th>");
-        html.raw("<th class=\"n\">longest without an answer</th>");
-        html.raw("<th class=\"n\">slowest answer</th></tr>\n");
+        html.raw("<th>load</th><th class=\"n\">ok</th><th class=\"n\">errors</th>");
+        html.raw("<th class=\"n\">longest gap in answers</th>");
+        html.raw("<th class=\"n\">max latency</th></tr>\n");
         for (VariantResult variant : result.variants()) {
             variant.traffic().operations().stream()
                     .map(total -> total.load())
@@ -33,17 +32,23 @@ final class Glance {
                     .forEach(load -> new Glance(html).row(variant, load, isCompared));
         }
         html.raw("</table></div>\n");
+        long warmUpNanos = result.variants().stream()
+                .mapToLong(ClientFigures::warmUpNanos)
+                .max()
+                .orElse(0);
+        if (warmUpNanos > 0) {
+            html.element(
+                    "p",
+                    " class=\"meta\"",
+                    "The times leave out the warm-up (the first " + Durations.rounded(warmUpNanos)
+                            + ").");
+        }
     }
 
     private void row(VariantResult variant, String load, boolean isCompared) {
-        List<RawSample> samples = variant.details().operations().stream()
-                .filter(sample -> sample.load().equals(load)
-                        && sample.dueAtNanos() < variant.trace().endedAtNanos())
-                .toList();
-        long ok = samples.stream()
-                .filter(sample -> sample.ending() == RawSample.Ending.OK)
-                .count();
-        long errors = samples.size() - ok;
+        ClientFigures figures = ClientFigures.of(variant, load);
+        long ok = figures.ok();
+        long errors = figures.errors();
         html.raw("<tr>");
         if (isCompared) {
             html.element("td", "", variant.variant().label());
@@ -51,13 +56,11 @@ final class Glance {
         html.element("td", "", load);
         html.element("td", " class=\"n\"", String.valueOf(ok));
         html.element("td", errors > 0 ? " class=\"n errors\"" : " class=\"n\"", errors + "");
-        Optional<Silence> longest = ClientOutages.longest(variant, load);
+        Optional<Silence> longest = figures.longestSilence();
         moment(
                 longest.map(Silence::nanos).orElse(0L),
                 longest.map(Silence::fromNanos).orElse(0L));
-        Optional<RawSample> slowest = samples.stream()
-                .filter(sample -> sample.ending() == RawSample.Ending.OK)
-                .max(Comparator.comparingLong(RawSample::responseNanos));
+        Optional<RawSample> slowest = figures.slowest();
         moment(
                 slowest.map(RawSample::responseNanos).orElse(0L),
                 slowest.map(RawSample::dueAtNanos).orElse(0L));
@@ -65,7 +68,10 @@ final class Glance {
     }
 
     private void moment(long nanos, long atNanos) {
-        String words = nanos == 0 ? "–" : Story.length(nanos) + " at " + TimeAxis.seconds(atNanos);
-        html.element("td", " class=\"n\"", words);
+        html.raw("<td class=\"n\">").words(nanos == 0 ? "–" : Story.length(nanos));
+        if (nanos > 0) {
+            html.element("span", " class=\"for-wide\"", " at " + TimeAxis.seconds(atNanos));
+        }
+        html.raw("</td>");
     }
 }

@@ -1,6 +1,9 @@
 package io.biplane.report.page;
 
+import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Svg;
+
+import java.util.function.Function;
 
 /** Writes the elements of a page, text escaped. */
 final class Html {
@@ -41,7 +44,20 @@ final class Html {
     /** A picture under a line that opens it. */
     Html folded(String summary, String picture) {
         raw("<details><summary>").words(summary).raw("</summary>\n");
-        return raw(picture).raw("</details>\n");
+        return chart(picture).raw("</details>\n");
+    }
+
+    /** A chart that keeps its text size on a narrow screen, and scrolls sideways there. */
+    Html chart(String picture) {
+        return raw(PageStyle.chart(picture));
+    }
+
+    /** A chart drawn once for wide and once for narrow screens, so that it never scrolls. */
+    Html fittedChart(TimeAxis axis, Function<TimeAxis, String> draw) {
+        raw("<div class=\"for-wide\">").raw(draw.apply(axis)).raw("</div>\n");
+        return raw("<div class=\"for-narrow\" hidden>")
+                .raw(draw.apply(axis.narrow()))
+                .raw("</div>\n");
     }
 
     @Override

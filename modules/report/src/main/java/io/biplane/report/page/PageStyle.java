@@ -25,7 +25,8 @@ public final class PageStyle {
             nav a{margin-right:16px;white-space:nowrap}nav{margin:10px 0 0;display:flex;flex-wrap:wrap}
             code{font:13px/1.4 ui-monospace,Menlo,Consolas,monospace;background:var(--raised);padding:1px 5px;border-radius:3px;
             overflow-wrap:anywhere}
-            .wide{overflow-x:auto}svg{display:block;max-width:1120px}
+            .wide,.chart{overflow-x:auto}svg{display:block;max-width:1120px}.chart svg{min-width:900px}
+            .headline{font-size:18px;margin:8px 0 12px}p{overflow-wrap:anywhere}.why{margin:2px 0 14px}
             table{border-collapse:collapse;font-size:14px;margin:6px 0}
             th,td{padding:3px 9px;text-align:left;border-bottom:1px solid var(--rule);vertical-align:top}th{background:var(--raised)}
             td.n,th.n{text-align:right;font-variant-numeric:tabular-nums;white-space:nowrap}.group{border-left:2px solid #9fb3c8}
@@ -39,10 +40,18 @@ public final class PageStyle {
             @media(prefers-color-scheme:dark){:root{--ink:#d9e2ec;--pale:#9fb3c8;--ground:#14181d;--rule:#33404d;--raised:#1f262e;
             --good:#0f3d22;--good-ink:#b5efc4;--bad:#4d1030;--bad-ink:#ff9fc9;--doubt:#4a3800;--doubt-ink:#ffe08a;--felt:#5a3a10;--link:#8ec5ff}
             svg{filter:invert(.91) hue-rotate(180deg)}}
-            @media(max-width:900px){main{padding:10px 12px 40px}th,td{padding:3px 6px}table{font-size:13px}}
+            @media(max-width:900px){main{padding:10px 12px 40px}th,td{padding:3px 6px}table{font-size:13px}
+            th.n{white-space:normal}.witness code{overflow-wrap:break-word}}
+            @media screen and (max-width:760px){.for-wide{display:none}.for-narrow{display:block;max-width:520px}
+            .chart::before{content:"Scroll sideways for the whole chart →";color:var(--pale);font-size:12px}}
             @media print{body{font-size:11px}main{max-width:none;padding:0}table{font-size:10px}h1{font-size:20px}h2{font-size:15px;margin-top:20px}
-            h2,h3{break-after:avoid}svg,tr{break-inside:avoid}nav,summary{display:none}.wide{overflow:visible}th,td{padding:2px 5px}}
+            h2,h3{break-after:avoid}svg,tr{break-inside:avoid}nav,summary{display:none}.wide,.chart{overflow:visible}.chart svg{min-width:0}th,td{padding:2px 5px}}
             """;
+
+    /** Wraps a chart so that a narrow screen scrolls it instead of shrinking its text. */
+    public static String chart(String svg) {
+        return "<div class=\"chart\">" + svg + "</div>\n";
+    }
 
     /**
      * How each page begins, up to its heading.

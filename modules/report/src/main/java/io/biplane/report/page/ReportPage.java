@@ -1,5 +1,7 @@
 package io.biplane.report.page;
 
+import io.biplane.report.outline.Headline;
+import io.biplane.report.outline.Unmet;
 import io.biplane.report.picture.ComparePicture;
 import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.TimeAxis;
@@ -7,9 +9,8 @@ import io.biplane.report.svg.Svg;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
-import io.biplane.runner.sweep.VariantStatistics;
-import io.biplane.testbed.result.Outcome;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -26,10 +27,7 @@ final class ReportPage {
         head();
         verdict();
         Glance.write(result, html);
-        html.raw(
-                result.variants().size() > 1
-                        ? ComparePicture.draw(result.variants())
-                        : latency(result.variants()));
+        latency();
         stories();
         NextSteps.write(result, html);
         html.heading("phases", "What the clients felt, phase by phase");
@@ -47,13 +45,15 @@ final class ReportPage {
         return html.raw("</main></body></html>\n").toString();
     }
 
-    private static String latency(java.util.List<VariantResult> variants) {
-        return variants.isEmpty()
-                ? ""
-                : LatencyPicture.draw(
-                        variants.get(0),
-                        variants,
-                        new TimeAxis(variants.get(0).trace().endedAtNanos()));
+    private void latency() {
+        List<VariantResult> variants = result.variants();
+        if (!variants.isEmpty()) {
+            html.fittedChart(
+                    TimeAxis.of(variants),
+                    axis -> variants.size() > 1
+                            ? ComparePicture.draw(variants, axis)
+                            : LatencyPicture.draw(variants.get(0), variants, axis));
+        }
     }
 
     private void head() {
@@ -62,10 +62,11 @@ final class ReportPage {
     }
 
     private void verdict() {
+        html.element("p", " class=\"headline\"", Headline.of(result)).raw("\n");
         String word = result.verdict().name();
         html.raw("<p class=\"verdict ").raw(word.toLowerCase(Locale.ROOT)).raw("\"><b>");
         html.raw(sign()).raw(" ").raw(word).raw("</b> ").raw(inWords()).raw("</p>\n");
-        broken();
+        unmet();
         html.element("p", "", result.header().first().heading().description());
         html.raw(
                 "\n<nav><a href=\"#story\">What happened</a><a href=\"#next\">What to do next</a>");
@@ -94,51 +95,23 @@ final class ReportPage {
                 default -> "the simulator has failed";
             };
         }
-        long broken = count(Outcome.BROKEN);
-        long unknown = count(Outcome.UNKNOWN);
-        long all = broken + unknown + count(Outcome.HELD);
-        if (broken + unknown == 0) {
-            return "all " + all + " expectations held";
+        return Unmet.tally(result);
+    }
+
+    /** What failed or is undecided stands at the top of the page. */
+    private void unmet() {
+        for (Unmet unmet : Unmet.of(result)) {
+            String text = ExpectationTable.sign(unmet.outcome()) + " " + unmet.text();
+            html.element("p", " class=\"bad\"", text).raw("\n");
+            unmet.check().ifPresent(check -> WitnessTable.write(unmet.variant(), check, html));
         }
-        String words = broken + " of " + all + " expectations broken";
-        return unknown == 0 ? words : words + ", " + unknown + " could not be decided";
-    }
-
-    private long count(Outcome outcome) {
-        return result.variants().stream()
-                .mapToLong(variant -> variant.findings().checks().stream()
-                                .filter(check -> check.outcome() == outcome)
-                                .count()
-                        + variant.findings().thresholds().stream()
-                                .filter(threshold -> threshold.outcome() == outcome)
-                                .count())
-                .sum();
-    }
-
-    /** What is broken or open stands at the top of the page. */
-    private void broken() {
         for (VariantResult variant : result.variants()) {
             String label = variant.variant().label();
             String where = label.isEmpty() ? "" : " (" + label + ")";
-            variant.findings().checks().stream()
-                    .filter(check -> check.outcome() != Outcome.HELD)
-                    .forEach(
-                            check -> broken(check.outcome(), check.name() + where, check.detail()));
-            variant.findings().thresholds().stream()
-                    .filter(threshold -> threshold.outcome() != Outcome.HELD)
-                    .forEach(threshold -> broken(
-                            threshold.outcome(),
-                            VariantStatistics.nameOf(threshold) + where,
-                            threshold.measured()));
             variant.findings()
                     .notes()
                     .forEach(note -> html.element("p", " class=\"bad\"", note + where));
         }
-    }
-
-    private void broken(Outcome outcome, String expected, String seen) {
-        String text = ExpectationTable.sign(outcome) + " " + expected + ": " + seen;
-        html.element("p", " class=\"bad\"", text).raw("\n");
     }
 
     private void stories() {

@@ -10,6 +10,8 @@ import io.biplane.report.picture.SeriesPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.detail.Cause;
+import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.result.Lane;
 
 import java.util.List;
@@ -45,17 +47,15 @@ final class VariantSection {
         String label = variant.variant().label();
         html.heading(id(variant), label.isEmpty() ? "Pictures" : label);
         if (all.size() > 1) {
-            html.raw("<h3>Latency</h3>\n").raw(LatencyPicture.draw(variant, all, axis));
+            html.raw("<h3>Latency</h3>\n")
+                    .fittedChart(axis, fitted -> LatencyPicture.draw(variant, all, fitted));
         }
         html.folded("Every single operation", RawLatencyPicture.draw(variant, all, axis));
         html.folded("Answers a second", RatePicture.draw(variant, all, axis));
         html.raw("<h3>Steps, and what makes statements slower</h3>\n");
-        html.raw(SeriesPicture.draw(variant, axis));
+        html.chart(SeriesPicture.draw(variant, axis));
         buggified();
-        String paths = PathPicture.draw(variant);
-        if (!paths.isEmpty()) {
-            html.raw("<h3>Where the time of the slowest operations went</h3>\n").raw(paths);
-        }
+        slowest();
         lanes(Lane.Kind.NODE, "Nodes");
         lanes(Lane.Kind.LIVENESS, "Nodes as node liveness shows them");
         lanes(Lane.Kind.LEASE, "Leases: who may serve a range");
@@ -69,7 +69,25 @@ final class VariantSection {
         List<String> closeUps = CloseUpPicture.drawAll(variant);
         if (!closeUps.isEmpty()) {
             html.raw("<h3>Close up</h3>\n");
-            closeUps.forEach(html::raw);
+            closeUps.forEach(html::chart);
+        }
+    }
+
+    /** Titles and causes are text of the page, which wraps at any width. */
+    private void slowest() {
+        List<Explained> slowest = PathPicture.slowest(variant);
+        if (!slowest.isEmpty()) {
+            html.raw("<h3>Where the time of the slowest operations went</h3>\n");
+        }
+        for (Explained one : slowest) {
+            html.element("b", "", PathPicture.title(one))
+                    .fittedChart(axis, fitted -> PathPicture.draw(one, fitted.width()));
+            String why = one.chain().isEmpty() ? "" : " Why: " + Cause.words(one.chain()) + ".";
+            html.element(
+                            "p",
+                            " class=\"why\"",
+                            "Longest part: " + PathPicture.mostly(one.path()) + "." + why)
+                    .raw("\n");
         }
     }
 
@@ -97,7 +115,7 @@ final class VariantSection {
         List<Lane> still = all.stream().filter(lane -> !eventful.contains(lane)).toList();
         html.element("h3", "", title).raw("\n");
         if (!eventful.isEmpty()) {
-            html.raw(LanePicture.draw(title, eventful, variant, axis));
+            html.chart(LanePicture.draw(title, eventful, variant, axis));
         }
         if (!still.isEmpty()) {
             html.folded(

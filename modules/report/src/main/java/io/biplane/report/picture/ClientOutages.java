@@ -5,10 +5,8 @@ import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.measure.Silences.Silence;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** What a client feels of an outage: it waits, and nobody answers. */
 public final class ClientOutages {
@@ -21,12 +19,6 @@ public final class ClientOutages {
     public static List<Silence> of(VariantResult variant, String load, String operation) {
         return Silences.outages(
                 operations(variant, load, operation), variant.trace().endedAtNanos());
-    }
-
-    /** The longest stretch without an answer, however short; empty when nobody waited. */
-    public static Optional<Silence> longest(VariantResult variant, String load) {
-        return Silences.of(operations(variant, load, ""), variant.trace().endedAtNanos()).stream()
-                .max(Comparator.comparingLong(Silence::nanos));
     }
 
     /** The length of one in words. */

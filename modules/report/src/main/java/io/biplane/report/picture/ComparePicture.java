@@ -42,11 +42,12 @@ public final class ComparePicture extends OperationPanels {
 
     /** Draws all variants; the bands are those of the first. */
     public static String draw(List<VariantResult> compared) {
-        long end = compared.stream()
-                .mapToLong(variant -> variant.trace().endedAtNanos())
-                .max()
-                .orElse(0);
-        return new ComparePicture(compared, new TimeAxis(end))
+        return draw(compared, TimeAxis.of(compared));
+    }
+
+    /** The same on a given axis. */
+    public static String draw(List<VariantResult> compared, TimeAxis axis) {
+        return new ComparePicture(compared, axis)
                 .drawPanels("99th percentile of latency, side by side");
     }
 
@@ -73,7 +74,7 @@ public final class ComparePicture extends OperationPanels {
 
     @Override
     void panel(OperationTotal operation, double top) {
-        scale.draw(svg, top);
+        scale.draw(svg, axis.left(), axis.right(), top);
         for (int i = 0; i < compared.size(); i++) {
             String points = FeltSeconds.curve(
                     FeltSeconds.of(compared.get(i), operation.load(), operation.operation()),
@@ -96,11 +97,11 @@ public final class ComparePicture extends OperationPanels {
 
     private List<Place> legendPlaces() {
         List<Place> places = new ArrayList<>();
-        Place next = new Place(TimeAxis.LEFT, 0);
+        Place next = new Place(legendLeft(), 0);
         for (VariantResult one : compared) {
             double width = 36 + Lettering.PLAIN.width(one.variant().label()) + 18;
-            if (next.x() > TimeAxis.LEFT && next.x() + width > TimeAxis.WIDTH) {
-                next = new Place(TimeAxis.LEFT, next.row() + 1);
+            if (next.x() > legendLeft() && next.x() + width > axis.width()) {
+                next = new Place(legendLeft(), next.row() + 1);
             }
             places.add(next);
             next = new Place(next.x() + width, next.row());
@@ -120,10 +121,12 @@ public final class ComparePicture extends OperationPanels {
             svg.label(
                     x + 36,
                     y,
-                    Svg.cut(label, TimeAxis.WIDTH - x - 36, Lettering.PLAIN),
+                    Svg.cut(label, axis.width() - x - 36, Lettering.PLAIN),
                     Lettering.PLAIN);
         }
         String whose = "steps as in " + compared.get(0).variant().label();
-        svg.labelWhereFree(TimeAxis.WIDTH - TimeAxis.RIGHT, y, whose, Lettering.PALE.ending());
+        if (!axis.isNarrow()) {
+            svg.labelWhereFree(axis.right(), y, whose, Lettering.PALE.ending());
+        }
     }
 }

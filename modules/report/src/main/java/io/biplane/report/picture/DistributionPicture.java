@@ -70,7 +70,7 @@ public final class DistributionPicture {
     /** Draws all phases on one scale; one without samples is only named. */
     public static String draw(String title, List<Curve> curves) {
         DistributionPicture picture = new DistributionPicture(curves);
-        picture.scale.draw(picture.svg, TOP);
+        picture.scale.draw(picture.svg, TimeAxis.LEFT, TimeAxis.WIDTH - TimeAxis.RIGHT, TOP);
         int published = picture.published();
         picture.shares();
         picture.curves();

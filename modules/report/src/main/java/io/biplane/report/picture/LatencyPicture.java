@@ -53,7 +53,7 @@ public final class LatencyPicture extends OperationPanels {
 
     @Override
     void panel(OperationTotal operation, double top) {
-        scale.draw(svg, top);
+        scale.draw(svg, axis.left(), axis.right(), top);
         List<FeltSeconds.Second> seconds =
                 FeltSeconds.of(variant, operation.load(), operation.operation());
         for (int i = PERCENTS.length - 1; i >= 0; i--) {
@@ -89,11 +89,13 @@ public final class LatencyPicture extends OperationPanels {
             svg.path(Svg.diamond(x + 6, y - 4), "fill=\"" + Dots.FAIL + "\"", "");
             svg.label(x + 16, y, "errors", Lettering.PLAIN);
         }
-        svg.label(
-                TimeAxis.WIDTH - TimeAxis.RIGHT,
-                y,
-                "latency of what was due in each second",
-                Lettering.PALE.ending());
+        if (!axis.isNarrow()) {
+            svg.label(
+                    axis.right(),
+                    y,
+                    "latency of what was due in each second",
+                    Lettering.PALE.ending());
+        }
     }
 
     private void silence(Silence silence, double y) {
@@ -108,11 +110,8 @@ public final class LatencyPicture extends OperationPanels {
                 ClientOutages.words(silence) + ", from " + TimeAxis.seconds(silence.fromNanos()));
         Lettering lettering = Lettering.SMALL.in("#a30664");
         String words = ClientOutages.words(silence);
-        // Beside the box: marks of errors stand in it.
-        if (from + width + 5 + lettering.width(words) < TimeAxis.WIDTH) {
-            svg.labelWhereFree(from + width + 5, y + 10, words, lettering);
-        } else {
-            svg.labelWhereFree(from - 5, y + 10, words, lettering.ending());
-        }
+        // In a row of its own: error marks stand in the box and on both sides of it.
+        svg.labelWhereFree(
+                Math.min(from, axis.right() - lettering.width(words)), y + 24, words, lettering);
     }
 }

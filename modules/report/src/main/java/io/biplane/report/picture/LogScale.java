@@ -68,21 +68,21 @@ final class LogScale {
      * Lines and their words, left of the panel; lines between powers of ten get words where there
      * is room.
      */
-    void draw(Svg svg, double top) {
+    void draw(Svg svg, double left, double right, double top) {
         for (double ms = lowestMs; ms <= highestMs * 1.001; ms *= 10) {
-            line(svg, top, ms, "stroke=\"#d9e2ec\"");
+            line(svg, left, right, top, ms, "stroke=\"#d9e2ec\"");
         }
         for (double ms = lowestMs; ms * 5 < highestMs; ms *= 10) {
             for (double factor : WITHIN_TEN) {
-                line(svg, top, ms * factor, "stroke=\"#edf1f5\"");
+                line(svg, left, right, top, ms * factor, "stroke=\"#edf1f5\"");
             }
         }
     }
 
-    private void line(Svg svg, double top, double ms, String style) {
+    private void line(Svg svg, double left, double right, double top, double ms, String style) {
         double y = y(ms, top);
-        svg.line(TimeAxis.LEFT, y, TimeAxis.WIDTH - TimeAxis.RIGHT, y, style);
-        svg.labelWhereFree(TimeAxis.LEFT - 6, y + 4, milliseconds(ms), Lettering.SMALL.ending());
+        svg.line(left, y, right, y, style);
+        svg.labelWhereFree(left - 6, y + 4, milliseconds(ms), Lettering.SMALL.ending());
     }
 
     private static String milliseconds(double ms) {

@@ -15,7 +15,7 @@ abstract class OperationPanels {
     /** Height of a panel's scale. */
     static final double PANEL = 110;
     /** Height of the strip below it, for what has no latency: errors, time without an answer. */
-    private static final double STRIP = 18;
+    private static final double STRIP = 32;
 
     private static final double GAP = 16;
     private static final double LEGEND = 24;
@@ -38,6 +38,11 @@ abstract class OperationPanels {
     /** Draws signs and their words, from the left. */
     abstract void legend(double x, double y);
 
+    /** Where the legend begins. */
+    final double legendLeft() {
+        return axis.isNarrow() ? 8 : axis.left();
+    }
+
     int legendRows() {
         return 1;
     }
@@ -59,18 +64,18 @@ abstract class OperationPanels {
 
     /** The whole picture. */
     final String drawPanels(String title) {
-        legend(TimeAxis.LEFT, 15);
+        legend(legendLeft(), 15);
         double legend = LEGEND + (legendRows() - 1) * LEGEND_ROW;
         double top = legend + axis.bandLabels(svg, variant.course().faults(), legend);
         if (operations().isEmpty()) {
-            svg.label(TimeAxis.LEFT, top + 20, "no operation ended", Lettering.PALE);
+            svg.label(axis.left(), top + 20, "no operation ended", Lettering.PALE);
             top += PANEL / 2;
         }
         for (OperationTotal operation : operations()) {
             double bottom = top + PANEL + (hasStrip() ? STRIP : 0);
             axis.grid(svg, top, bottom);
             axis.bands(svg, variant.course().faults(), top, bottom);
-            double width = TimeAxis.LEFT - 56;
+            double width = axis.left() - 56;
             double y = top + 12;
             String whole = operation.load() + " " + operation.operation();
             if (Lettering.BOLD.width(whole) <= width) {
@@ -86,7 +91,7 @@ abstract class OperationPanels {
             top = bottom + GAP;
         }
         axis.draw(svg, top - GAP + 2);
-        return svg.finish(TimeAxis.WIDTH, top + 14, title);
+        return svg.finish(axis.width(), top + 14, title);
     }
 
     private void name(double y, String words, double width, Lettering lettering) {

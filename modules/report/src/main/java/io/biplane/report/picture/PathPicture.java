@@ -3,13 +3,12 @@ package io.biplane.report.picture;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.runner.api.VariantResult;
-import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.RawSample;
 
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,83 +19,77 @@ import java.util.Map;
  */
 public final class PathPicture {
     private static final int PATHS_MAX = 6;
-    private static final double ROW = 58;
-    private static final double LEFT = 8;
-    private static final double RIGHT = TimeAxis.WIDTH - TimeAxis.RIGHT;
+    private static final double ROW = 20;
     private static final Lettering STEP = Lettering.SMALL;
 
-    private final Svg svg = new Svg();
+    /** More nodes or ranges than this are counted. */
+    private static final int NAMED_MAX = 5;
 
     private PathPicture() {}
 
-    /** The slowest of a variant, in order of time; empty when none was followed. */
-    public static String draw(VariantResult variant) {
-        List<Explained> slowest = variant.details().explanations().slowest().stream()
+    /** The slowest operations of a variant, in order of time. */
+    public static List<Explained> slowest(VariantResult variant) {
+        return variant.details().explanations().slowest().stream()
                 .sorted(Comparator.comparingLong(
                         (Explained one) -> -one.path().operation().responseNanos()))
                 .limit(PATHS_MAX)
                 .sorted(Comparator.comparingLong(
                         (Explained one) -> one.path().operation().dueAtNanos()))
                 .toList();
-        return slowest.isEmpty() ? "" : new PathPicture().draw(slowest);
     }
 
-    private String draw(List<Explained> slowest) {
-        double y = 0;
-        for (Explained one : slowest) {
-            row(one, y);
-            y += ROW;
-        }
-        return svg.finish(TimeAxis.WIDTH, y, "Where the time of the slowest operations went");
-    }
-
-    private void row(Explained one, double y) {
+    /** Its phase, name, latency and time. */
+    public static String title(Explained one) {
         RawSample operation = one.path().operation();
-        String title = one.phase() + ": " + operation.load() + " " + operation.operation() + ", "
+        return one.phase() + ": " + operation.load() + " " + operation.operation() + ", "
                 + length(operation.responseNanos()) + " from "
                 + TimeAxis.seconds(operation.dueAtNanos());
-        svg.label(LEFT, y + 14, Svg.cut(title, RIGHT - LEFT, Lettering.BOLD), Lettering.BOLD);
-        double scale = (RIGHT - LEFT) / Math.max(1, operation.responseNanos());
-        boolean isLabelled = false;
+    }
+
+    /** The bar of one operation. */
+    public static String draw(Explained one, double chartWidth) {
+        Svg svg = new Svg();
+        RawSample operation = one.path().operation();
+        double scale = chartWidth / Math.max(1, operation.responseNanos());
         for (OperationPath.Step step : one.path().steps()) {
-            double from = LEFT + (step.fromNanos() - operation.dueAtNanos()) * scale;
+            double from = (step.fromNanos() - operation.dueAtNanos()) * scale;
             double width = step.nanos() * scale;
-            String words = step.words();
+            String label = step.words() + ", " + length(step.nanos());
             svg.rect(
                     from,
-                    y + 20,
+                    2,
                     width,
                     16,
                     "fill=\"" + colour(step.part()) + "\" stroke=\"#ffffff\" stroke-width=\"0.5\"",
-                    words + ", " + length(step.nanos()));
-            String label = words + ", " + length(step.nanos());
+                    label);
             if (STEP.width(label) + 8 < width) {
-                svg.label(from + 4, y + 32, label, STEP);
-                isLabelled = true;
+                svg.label(from + 4, 14, label, STEP);
             }
         }
-        if (!isLabelled) {
-            svg.label(LEFT + 4, y + 32, mostly(one.path()), STEP);
-        }
-        if (!one.chain().isEmpty()) {
-            String why = "Why: " + Cause.words(one.chain());
-            svg.label(LEFT, y + 49, Svg.cut(why, RIGHT - LEFT, Lettering.PALE), Lettering.PALE);
-        }
+        return svg.finish(chartWidth, ROW, title(one));
     }
 
-    /** Of a way of many short steps, the part that took most of it. */
-    private static String mostly(OperationPath path) {
-        Map<String, Long> nanos = new LinkedHashMap<>();
-        for (OperationPath.Step step : path.steps()) {
-            String words = step.part() == OperationPath.Part.STAGE
-                    ? step.words()
-                    : step.part().words();
-            nanos.merge(words, step.nanos(), Long::sum);
-        }
+    /** The kind of step that took most of a path, with the nodes or ranges that it concerned. */
+    public static String mostly(OperationPath path) {
+        Map<OperationPath.Part, Long> nanos = new EnumMap<>(OperationPath.Part.class);
+        path.steps().forEach(step -> nanos.merge(step.part(), step.nanos(), Long::sum));
         return nanos.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
-                .map(most -> most.getKey() + ", " + length(most.getValue()) + " in all")
+                .map(most -> most.getKey().words(about(path, most.getKey())) + ", "
+                        + length(most.getValue()) + " in all")
                 .orElse("");
+    }
+
+    private static String about(OperationPath path, OperationPath.Part part) {
+        List<String> names = path.steps().stream()
+                .filter(step -> step.part() == part && !step.about().isEmpty())
+                .map(OperationPath.Step::about)
+                .distinct()
+                .sorted()
+                .toList();
+        return names.size() <= NAMED_MAX
+                ? String.join(", ", names)
+                : names.get(0) + " and " + (names.size() - 1) + " others";
     }
 
     private static String length(long nanos) {

@@ -30,7 +30,7 @@ public final class RawLatencyPicture extends OperationPanels {
 
     @Override
     void panel(OperationTotal operation, double top) {
-        scale.draw(svg, top);
+        scale.draw(svg, axis.left(), axis.right(), top);
         Dots dots = new Dots(svg);
         for (RawSample sample : variant.details().operations()) {
             if (sample.load().equals(operation.load())

@@ -3,6 +3,7 @@ package io.biplane.report.picture;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.report.svg.SvgNumber;
+import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.result.FaultWindow;
 
 import java.util.Comparator;
@@ -17,11 +18,73 @@ public final class TimeAxis {
     private static final long[] STEPS_SECONDS = {1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1800, 3600
     };
 
+    /** What a phone's screen has room for. */
+    private static final double NARROW_WIDTH = 380;
+
+    private static final double NARROW_LEFT = 116;
+
+    private final long fromNanos;
     private final long endNanos;
+    private final double width;
+    private final double left;
+    private final double right;
 
     /** An axis from zero to an instant. */
     public TimeAxis(long endNanos) {
-        this.endNanos = Math.max(1, endNanos);
+        this(0, endNanos, WIDTH, LEFT, WIDTH - RIGHT);
+    }
+
+    private TimeAxis(long fromNanos, long endNanos, double width, double left, double right) {
+        this.fromNanos = fromNanos;
+        this.endNanos = Math.max(fromNanos + 1, endNanos);
+        this.width = width;
+        this.left = left;
+        this.right = right;
+    }
+
+    /** An axis up to the end of the longest variant. */
+    public static TimeAxis of(List<VariantResult> variants) {
+        return new TimeAxis(variants.stream()
+                .mapToLong(variant -> variant.trace().endedAtNanos())
+                .max()
+                .orElse(0));
+    }
+
+    /** The same span in a chart for a narrow screen. */
+    public TimeAxis narrow() {
+        return new TimeAxis(fromNanos, endNanos, NARROW_WIDTH, NARROW_LEFT, NARROW_WIDTH - RIGHT);
+    }
+
+    /** Another span at the same place. */
+    public TimeAxis between(long newFromNanos, long untilNanos) {
+        return new TimeAxis(newFromNanos, untilNanos, width, left, right);
+    }
+
+    /** The same span over the whole width of the chart but for a margin on each side. */
+    public TimeAxis withMargins(double margin) {
+        return new TimeAxis(fromNanos, endNanos, width, margin, width - margin);
+    }
+
+    /** The width of the chart. */
+    public double width() {
+        return width;
+    }
+
+    double left() {
+        return left;
+    }
+
+    double right() {
+        return right;
+    }
+
+    boolean isNarrow() {
+        return width < WIDTH;
+    }
+
+    /** Where it begins. */
+    public long fromNanos() {
+        return fromNanos;
     }
 
     /** Where it ends. */
@@ -29,16 +92,19 @@ public final class TimeAxis {
         return endNanos;
     }
 
-    double x(long atNanos) {
-        double share = (double) Math.max(0, Math.min(endNanos, atNanos)) / endNanos;
-        return LEFT + share * (WIDTH - LEFT - RIGHT);
+    /** The place of an instant; outside the span, the nearer end. */
+    public double x(long atNanos) {
+        long within = Math.max(fromNanos, Math.min(endNanos, atNanos));
+        return left + (double) (within - fromNanos) / (endNanos - fromNanos) * (right - left);
     }
 
     /** Draws ticks and seconds below {@code y}. */
-    void draw(Svg svg, double y) {
-        svg.line(LEFT, y, WIDTH - RIGHT, y, "stroke=\"#829ab1\"");
+    public void draw(Svg svg, double y) {
+        svg.line(left, y, right, y, "stroke=\"#829ab1\"");
         long step = stepNanos();
-        for (long at = 0; at <= endNanos; at += step) {
+        for (long at = Math.floorDiv(fromNanos + step - 1, step) * step;
+                at <= endNanos;
+                at += step) {
             svg.line(x(at), y, x(at), y + 4, "stroke=\"#829ab1\"");
             svg.label(x(at), y + 16, at / 1_000_000_000L + " s", Lettering.SMALL.centred());
         }
@@ -54,7 +120,7 @@ public final class TimeAxis {
     /**
      * Draws what the timeline did: a band while anything lasted, a dashed line where a step begins.
      */
-    void bands(Svg svg, List<FaultWindow> faults, double top, double bottom) {
+    public void bands(Svg svg, List<FaultWindow> faults, double top, double bottom) {
         List<FaultWindow> lasting = faults.stream()
                 .filter(FaultWindow::lasting)
                 .sorted(Comparator.comparingLong(FaultWindow::fromNanos))
@@ -102,19 +168,18 @@ public final class TimeAxis {
      *
      * @return height used
      */
-    double bandLabels(Svg svg, List<FaultWindow> faults, double top) {
+    public double bandLabels(Svg svg, List<FaultWindow> faults, double top) {
         Lettering lettering = Lettering.SMALL.inBold();
         int rows = 0;
         List<FaultWindow> lastingFirst = faults.stream()
                 .sorted(Comparator.comparing(fault -> !fault.lasting()))
                 .toList();
         for (FaultWindow fault : lastingFirst) {
-            double width = lettering.width(fault.label());
-            double x = Math.max(0, Math.min(x(fault.fromNanos()), WIDTH - RIGHT - width));
+            String label = Svg.cut(fault.label(), right, lettering);
+            double x = Math.max(0, Math.min(x(fault.fromNanos()), right - lettering.width(label)));
             int row = 0;
             while (row < LABEL_ROWS_MAX
-                    && !svg.labelWhereFree(
-                            x, top + 10 + row * LABEL_ROW, fault.label(), lettering)) {
+                    && !svg.labelWhereFree(x, top + 10 + row * LABEL_ROW, label, lettering)) {
                 row++;
             }
             rows = Math.max(rows, Math.min(LABEL_ROWS_MAX, row + 1));
@@ -134,7 +199,8 @@ public final class TimeAxis {
 
     private long stepNanos() {
         for (long seconds : STEPS_SECONDS) {
-            if (endNanos / (seconds * 1_000_000_000L) <= TICKS_MAX) {
+            if ((endNanos - fromNanos) / (seconds * 1_000_000_000L)
+                    <= (isNarrow() ? TICKS_MAX / 2 : TICKS_MAX)) {
                 return seconds * 1_000_000_000L;
             }
         }

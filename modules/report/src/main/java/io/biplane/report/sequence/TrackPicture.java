@@ -211,7 +211,7 @@ public final class TrackPicture {
     }
 
     /** Source: the colours of Jepsen's timeline. */
-    private static String fill(Track track) {
+    static String fill(Track track) {
         return switch (track.ended().type()) {
             case OK -> "#6db6fe";
             case FAIL -> "#feb5da";

@@ -1,5 +1,6 @@
 package io.biplane.report.sequence;
 
+import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.SvgNumber;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
@@ -109,6 +110,19 @@ final class Tracks {
 
     /** What ended in a stretch of time, in words. */
     String sumUp(long fromNanos, long untilNanos) {
+        return variant.details().explanations().outages().stream()
+                        .filter(outage ->
+                                outage.fromNanos() < untilNanos && outage.untilNanos() > fromNanos)
+                        .max(Comparator.comparingLong(
+                                outage -> outage.untilNanos() - outage.fromNanos()))
+                        .map(outage -> "outage of " + outage.load() + " from "
+                                + TimeAxis.seconds(outage.fromNanos()) + " to "
+                                + TimeAxis.seconds(outage.untilNanos()) + "; ")
+                        .orElse("")
+                + ended(fromNanos, untilNanos);
+    }
+
+    private String ended(long fromNanos, long untilNanos) {
         List<Track> ended = all.stream()
                 .filter(track -> track.untilNanos() > fromNanos && track.untilNanos() <= untilNanos)
                 .toList();

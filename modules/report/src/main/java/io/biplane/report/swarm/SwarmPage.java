@@ -52,8 +52,12 @@ final class SwarmPage {
                         ? " failed"
                         : " inconclusive";
         html.append("<p class=\"verdict").append(colour).append("\"><b>").append(verdict);
-        html.append("</b> ").append(swarm.share(SwarmRun.Verdict.HELD).count());
-        html.append(" of ").append(swarm.runs().size()).append(" runs held");
+        long failed = swarm.share(SwarmRun.Verdict.BROKEN).count();
+        long passed = swarm.share(SwarmRun.Verdict.HELD).count();
+        String ofAll = " of " + swarm.runs().size() + " runs ";
+        html.append("</b> ");
+        html.append(failed == 0 ? passed + ofAll : failed + ofAll + "failed, " + passed + " ");
+        html.append("passed");
         if (swarm.runs().size() < swarm.wanted()) {
             html.append(
                     swarm.ending() == Swarm.Ending.BUDGET

@@ -12,10 +12,13 @@ import io.biplane.runner.sweep.VariantStatistics.OfExpectation;
 import io.biplane.runner.sweep.VariantStatistics.OfMeasure;
 import io.biplane.testbed.result.Outcome;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code summary.html}: verdicts, the picture of outages, the distributions. */
 final class SummaryPage {
@@ -43,8 +46,8 @@ final class SummaryPage {
         verdicts();
         html.append(
                 "<h2>Longest outage, seed by seed</h2>\n<p>The longest time in which operations ");
-        html.append("were due and none succeeded. Point at a bar for its seed.</p>\n<div ");
-        html.append("class=\"wide\">").append(OutagePicture.draw(sweep)).append("</div>\n");
+        html.append("were due and none succeeded. Point at a bar for its seed.</p>\n");
+        html.append(PageStyle.chart(OutagePicture.draw(sweep)));
         for (VariantStatistics variant : sweep.variants()) {
             variant(variant);
         }
@@ -53,13 +56,32 @@ final class SummaryPage {
         return html.append("</main></body></html>\n").toString();
     }
 
+    /** The worst ending comes first, so that its count stands beside the verdict. */
+    private String counts() {
+        List<String> parts = new ArrayList<>();
+        List<SeedRun.Ending> worstFirst = Stream.of(SeedRun.Ending.values())
+                .sorted(Comparator.reverseOrder())
+                .filter(ending -> sweep.share(ending).count() > 0)
+                .toList();
+        for (SeedRun.Ending ending : worstFirst) {
+            String words = switch (ending) {
+                case PASSED -> "passed";
+                case INCONCLUSIVE -> "could not be decided";
+                case FAILED -> "failed";
+                case CRASHED -> "crashed the simulator";
+            };
+            String ofAll = parts.isEmpty() ? " of " + sweep.runs().size() + " seeds " : " ";
+            parts.add(sweep.share(ending).count() + ofAll + words);
+        }
+        return parts.isEmpty() ? "no seed finished" : String.join(", ", parts);
+    }
+
     private void head() {
         String ending = sweep.verdict();
         boolean bad = ending.equals(SeedRun.Ending.CRASHED.name());
         html.append("<p class=\"verdict ").append(bad ? "failed" : ending.toLowerCase(Locale.ROOT));
         html.append("\"><b>").append(ending).append("</b> ");
-        html.append(sweep.share(SeedRun.Ending.PASSED).count()).append(" of ");
-        html.append(sweep.runs().size()).append(" seeds passed");
+        html.append(counts());
         int givenUp = sweep.inSwarm().givenUp().size();
         if (givenUp > 0) {
             html.append("; a budget has ended ").append(givenUp).append(" more");

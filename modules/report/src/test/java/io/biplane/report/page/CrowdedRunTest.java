@@ -12,6 +12,7 @@ import io.biplane.report.picture.RawLatencyPicture;
 import io.biplane.report.picture.SeriesPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.sequence.MessagePicture;
+import io.biplane.report.sequence.TrackOverview;
 import io.biplane.report.sequence.TrackPicture;
 import io.biplane.report.svg.WrittenLabels;
 import io.biplane.runner.api.RunVerdict;
@@ -177,7 +178,7 @@ final class CrowdedRunTest {
             String why = "a reason that takes more words than any picture has room for ".repeat(4);
             slowest.add(new Explained(
                     "during partition n" + i + " | n1,n2,n3,n4,n5,n6,n7,n8,n9".repeat(4),
-                    new OperationPath(1, "kv-1", sample, "", steps, List.of()),
+                    new OperationPath(1, "kv-1", sample, "", steps, List.of(), List.of()),
                     List.of(new Cause(Cause.Kind.STEP, due, why))));
         }
         return new Explanations(slowest, List.of(), List.of());
@@ -228,7 +229,11 @@ final class CrowdedRunTest {
         pictures.add(RatePicture.draw(variant, both, axis));
         pictures.add(ComparePicture.draw(both));
         pictures.add(SeriesPicture.draw(variant, axis));
-        pictures.add(PathPicture.draw(variant));
+        PathPicture.slowest(variant)
+                .forEach(one -> pictures.add(PathPicture.draw(one, axis.width())));
+        pictures.add(LatencyPicture.draw(variant, both, axis.narrow()));
+        pictures.add(ComparePicture.draw(both, axis.narrow()));
+        pictures.add(new TrackOverview(variant).draw(axis.narrow()));
         pictures.add(LanePicture.draw("lanes", variant.course().lanes(), variant, axis));
         pictures.add(MessagePicture.draw(variant));
         pictures.add(TrackPicture.draw(variant));

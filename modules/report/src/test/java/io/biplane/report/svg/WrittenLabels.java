@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the labels of written pictures and finds those that lie on another or reach out of their
- * picture.
+ * Reads the labels of written pictures and finds those that lie on another or on an error mark, or
+ * reach out of their picture.
  */
 public final class WrittenLabels {
     private static final Pattern PICTURE =
@@ -15,6 +15,9 @@ public final class WrittenLabels {
     private static final Pattern LABEL =
             Pattern.compile("<text x=\"(\\S+)\" y=\"(\\S+?)\"([^>]*)>([^<]*)</text>");
     private static final Pattern SIZE = Pattern.compile("font-size=\"(\\S+)\"");
+    /** The top corner of a diamond or a triangle: the mark of an error. */
+    private static final Pattern MARK = Pattern.compile("<path d=\"M(\\S+) (\\S+?)l5 [59]l");
+
     /** Rounding of coordinates. */
     private static final double TOLERANCE = 0.1;
 
@@ -30,10 +33,21 @@ public final class WrittenLabels {
             double width = Double.parseDouble(pictures.group(1));
             String title = pictures.group().replaceAll("(?s).*?<title>(.*?)</title>.*", "$1: ");
             List<Label> labels = labels(pictures.group());
+            List<Box> marks = MARK.matcher(pictures.group())
+                    .results()
+                    .map(mark -> {
+                        double x = Double.parseDouble(mark.group(1));
+                        double y = Double.parseDouble(mark.group(2));
+                        return new Box(x - 5, y, x + 5, y + 10);
+                    })
+                    .toList();
             for (int i = 0; i < labels.size(); i++) {
                 Label label = labels.get(i);
                 if (label.box().left() < 0 || label.box().right() > width) {
                     faults.add(title + "'" + label.words() + "' reaches out of the picture");
+                }
+                if (marks.stream().anyMatch(label.box()::overlaps)) {
+                    faults.add(title + "an error mark lies on '" + label.words() + "'");
                 }
                 for (int k = 0; k < i; k++) {
                     if (label.box().overlaps(labels.get(k).box())) {

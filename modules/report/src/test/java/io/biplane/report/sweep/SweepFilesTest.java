@@ -53,6 +53,20 @@ class SweepFilesTest {
     }
 
     @Test
+    void when_someSeedsFail_then_theBannerCountsThoseBesideItsVerdict() throws Exception {
+        write(
+                6,
+                LongStream.rangeClosed(1, 6)
+                        .mapToObj(seed ->
+                                run(seed, Ending.PASSED, seed > 4 ? Ending.FAILED : Ending.PASSED))
+                        .toList());
+
+        assertThat(folder.resolve("summary.html"))
+                .content()
+                .contains("<b>FAILED</b> 2 of 6 seeds failed, 4 passed</p>");
+    }
+
+    @Test
     void when_aBarStandsForSeveralSeeds_then_itShowsTheWorstOfItsOwnVariant() throws Exception {
         write(
                 500,

@@ -20,6 +20,8 @@ import java.util.OptionalLong;
  *     {@code history.jsonl:8812}
  * @param signature what tells this kind of violation from others, once its values are left out
  * @param position where the scenario asks for it
+ * @param witnesses events of the operations that show the violation, as ascending indexes into the
+ *     variant's history
  */
 public record CheckResult(
         String name,
@@ -29,7 +31,8 @@ public record CheckResult(
         OptionalLong atNanos,
         Optional<String> pointer,
         String signature,
-        SourcePosition position) {
+        SourcePosition position,
+        List<Integer> witnesses) {
 
     /** The signature of a check with {@code not} that holds. */
     public static final String NOT_BROKEN = "holds, and was expected to be broken";
@@ -44,6 +47,23 @@ public record CheckResult(
     private static final String QUIET = "quiet from ";
     private static final String ACKNOWLEDGED = "acknowledged(";
     private static final String STATEMENTS = "statements(";
+
+    public CheckResult {
+        witnesses = List.copyOf(witnesses);
+    }
+
+    /** A result without witnesses. */
+    public CheckResult(
+            String name,
+            Kind kind,
+            Outcome outcome,
+            String detail,
+            OptionalLong atNanos,
+            Optional<String> pointer,
+            String signature,
+            SourcePosition position) {
+        this(name, kind, outcome, detail, atNanos, pointer, signature, position, List.of());
+    }
 
     /** Name of the check that no statement of a load is refused for what it says. */
     public static String nameOfStatements(String load) {

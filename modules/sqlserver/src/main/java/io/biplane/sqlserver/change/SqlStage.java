@@ -27,6 +27,11 @@ public enum SqlStage implements Stage {
     /** The session has its last rows, or knows that none will come; about the other node. */
     FLOW_ENDED,
     /**
+     * A flow has failed, and the query runs again on the gateway alone; about the SQLSTATE and
+     * message of the failure.
+     */
+    RERUN,
+    /**
      * It has asked its node's coordinator. Told under the
      * {@link io.biplane.sqlserver.control.CoordinatorClient.Question}, as all that follows of it;
      * about the id of the statement.

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * A session's hand on the other SQL servers of its virtual cluster. Lives in the session's actor,
@@ -41,6 +42,8 @@ public final class FlowGateway implements FlowPort {
     private long lastQuestion;
     /** Told of each flow, and of the node that shall work on it, as it is opened. */
     private BiConsumer<FlowId, NodeId> onOpen = (flow, node) -> {};
+
+    private Consumer<SqlError> onRerun = cause -> {};
 
     /**
      * What all hubs of a tenant server share.
@@ -74,6 +77,11 @@ public final class FlowGateway implements FlowPort {
     /** Has each flow told from now on as it is opened, with the node that shall work on it. */
     public void onOpen(BiConsumer<FlowId, NodeId> listener) {
         onOpen = listener;
+    }
+
+    /** Sets the listener that gets the cause of each rerun. */
+    public void onRerun(Consumer<SqlError> listener) {
+        onRerun = listener;
     }
 
     @Override
@@ -129,6 +137,7 @@ public final class FlowGateway implements FlowPort {
     @Override
     public void rerun(SqlError cause) {
         setup.services().emit(new SqlServerChange.FlowRerun(setup.name(), cause.code()));
+        onRerun.accept(cause);
     }
 
     /** The session ends. */

@@ -108,6 +108,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                         FlowProtocol.ToGateway.class, SessionProtocol.FlowTold::new));
         flows.onOpen((flow, node) -> latest.ifPresent(
                 statement -> services().reached(SqlStage.FLOW, flow, new Given(statement, node))));
+        flows.onRerun(cause -> latest.ifPresent(statement -> services()
+                .reached(SqlStage.RERUN, statement, cause.code() + " " + cause.message())));
         this.coordinator = new CoordinatorClient(
                 setup.kv().tenant(),
                 setup.coordinator(),

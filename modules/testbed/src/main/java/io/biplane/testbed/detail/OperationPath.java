@@ -13,6 +13,7 @@ import java.util.List;
  * @param strandedSinceNanos of each statement whose node ended while the client waited for it, when
  *     it was last known to be on its way or at work there; for that of an earlier operation, this
  *     may lie before the first step
+ * @param reruns of its distributed queries, in order of time
  */
 public record OperationPath(
         int line,
@@ -20,11 +21,20 @@ public record OperationPath(
         RawSample operation,
         String error,
         List<Step> steps,
-        List<Long> strandedSinceNanos) {
+        List<Long> strandedSinceNanos,
+        List<Rerun> reruns) {
     public OperationPath {
         steps = List.copyOf(steps);
         strandedSinceNanos = List.copyOf(strandedSinceNanos);
+        reruns = List.copyOf(reruns);
     }
+
+    /**
+     * A distributed query failed and ran again on its gateway alone.
+     *
+     * @param error SQLSTATE and message of the flow that failed
+     */
+    public record Rerun(long atNanos, String gateway, String error) {}
 
     /**
      * A stretch of the way.
@@ -54,12 +64,7 @@ public record OperationPath(
 
         /** What happens, and with what: {@code waits for the lease of main.kv/3}. */
         public String words() {
-            String with = switch (part) {
-                case CONNECT -> " on ";
-                case ANSWER -> " to ";
-                default -> " ";
-            };
-            return about.isEmpty() ? part.words : part.words + with + about;
+            return part.words(about);
         }
     }
 
@@ -139,9 +144,14 @@ public record OperationPath(
             this.words = words;
         }
 
-        /** For people, before what it is about. */
-        public String words() {
-            return words;
+        /** For people, with the node or range that it is about; that may be empty. */
+        public String words(String about) {
+            String with = switch (this) {
+                case CONNECT -> " on ";
+                case ANSWER -> " to ";
+                default -> " ";
+            };
+            return about.isEmpty() ? words : words + with + about;
         }
     }
 

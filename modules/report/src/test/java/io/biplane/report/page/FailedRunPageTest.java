@@ -1,0 +1,163 @@
+package io.biplane.report.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.report.outline.Headline;
+import io.biplane.report.picture.PathPicture;
+import io.biplane.report.picture.TimeAxis;
+import io.biplane.report.svg.Svg;
+import io.biplane.report.svg.WrittenLabels;
+import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.detail.Cause;
+import io.biplane.testbed.detail.Outage;
+import io.biplane.testbed.history.HistoryEvent;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The pages of a run with a lost write, an outage and timeouts state all three. */
+class FailedRunPageTest {
+    private static final String TEXT = """
+            scenario: rows are deleted behind the clients' back
+            clusters:
+              e:
+                nodes: 3
+                storage: heap
+                virtual_clusters: { main: { ranges: 1 } }
+                replicas: { main.kv: { nodes: [n1, n2, n3], lease: n3 } }
+            load: { kv: { workload: kv, clients: 20, rate: 40/s, read_percent: 50, keys: 5, timeout: 2s } }
+            timeline:
+              - { at: 2s, sql: { virtual_cluster: main, statement: DELETE FROM kv } }
+              - { at: 4s, kill: n3, for: 8s }
+              - { at: 4s, pause: n2, for: 3s }
+              - { at: 12500ms, pause: [n1, n2], for: 2200ms }
+            horizon: 18s
+            expect: { always: [linearizable(kv)] }
+            """;
+
+    private static RunResult result;
+    private static VariantResult variant;
+    private static String report;
+    private static String timeline;
+
+    @BeforeAll
+    static void run(@TempDir Path folder) throws Exception {
+        result = Runs.of("deleted.yaml", TEXT, folder);
+        variant = result.variants().get(0);
+        report = new ReportPage(result).render();
+        new TimelinePage().write(result, folder);
+        timeline = Files.readString(folder.resolve("timeline.html"));
+    }
+
+    private static CheckResult violation() {
+        return variant.findings().checks().stream()
+                .filter(check -> check.name().equals("linearizable(kv)"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Outage outage() {
+        return variant.details().explanations().outages().get(0);
+    }
+
+    private static List<MatchResult> found(String pattern, String text) {
+        return Pattern.compile(pattern, Pattern.DOTALL).matcher(text).results().toList();
+    }
+
+    @Test
+    void the_page_opens_with_the_headline_and_the_failure_with_its_time() {
+        String at = TimeAxis.seconds(violation().atNanos().getAsLong());
+
+        assertThat(report)
+                .contains("</h1>\n<p class=\"headline\">" + Svg.escape(Headline.of(result)))
+                .containsSubsequence(
+                        "class=\"headline\"",
+                        "FAILED",
+                        "linearizable(kv) failed at " + at,
+                        "<nav>");
+    }
+
+    @Test
+    void the_offending_operations_stand_below_the_failure() {
+        String table =
+                found("<table class=\"witness\".*?</table>", report).get(0).group();
+
+        assertThat(violation().witnesses()).isNotEmpty();
+        for (int index : violation().witnesses()) {
+            HistoryEvent invoked = variant.details().history().get(index);
+            assertThat(table)
+                    .containsSubsequence(
+                            "<code>" + invoked.f() + " [",
+                            TimeAxis.seconds(invoked.atNanos()),
+                            "process " + invoked.process() + " on n",
+                            ">" + (index + 1) + "</td>");
+        }
+    }
+
+    @Test
+    void the_cause_of_the_slowest_operation_is_not_cut() {
+        List<String> causes = PathPicture.slowest(variant).stream()
+                .map(slowest -> Cause.words(slowest.chain()))
+                .filter(words -> !words.isEmpty())
+                .toList();
+
+        assertThat(causes)
+                .isNotEmpty()
+                .allMatch(words -> report.contains("Why: " + Svg.escape(words) + ".</p>"));
+        assertThat(found("<text[^>]*>Why", report))
+                .as("text in a chart cannot wrap")
+                .isEmpty();
+    }
+
+    @Test
+    void each_longest_part_names_its_node_or_range() {
+        assertThat(found("Longest part: (.*?), [0-9.]+ m?s in all", report))
+                .extracting(part -> part.group(1))
+                .isNotEmpty()
+                .noneMatch(words -> words.matches(".* (of|on|by|in|to|for)"));
+    }
+
+    @Test
+    void no_error_mark_lies_on_a_label() {
+        assertThat(report).contains("errors of what was due", "no answer for ");
+        assertThat(WrittenLabels.faults(report)).isEmpty();
+        assertThat(WrittenLabels.faults(timeline)).isEmpty();
+    }
+
+    /** A chart shrinks to the page's width, and its text with it, unless it scrolls. */
+    @Test
+    void each_chart_scrolls_or_has_a_version_as_narrow_as_a_phone() {
+        List<MatchResult> charts =
+                found("(?:<div class=\"([a-z-]+)\"[^>]*>)?<svg [^>]*viewBox=\"0 0 (\\d+) ", report);
+
+        assertThat(charts)
+                .extracting(chart -> chart.group(1) + " " + chart.group(2))
+                .startsWith("for-wide 960", "for-narrow 380")
+                .containsOnly("for-wide 960", "for-narrow 380", "chart 960");
+        assertThat(PageStyle.TEXT).contains(".chart svg{min-width:900px}");
+    }
+
+    @Test
+    void the_timeline_opens_with_the_outage_on_one_screen() {
+        String open = timeline.substring(0, timeline.indexOf("<details>"));
+        MatchResult chart =
+                found("viewBox=\"0 0 960 ([0-9.]+)\".*?</svg>", open).get(0);
+        MatchResult gap = found("width=\"([0-9.]+)\"[^>]*><title>no answer for", chart.group())
+                .get(0);
+
+        assertThat(Double.parseDouble(chart.group(1))).isLessThan(500);
+        assertThat(Double.parseDouble(gap.group(1))).isBetween(400.0, 600.0);
+        assertThat(open).contains("Why: " + Svg.escape(Cause.words(outage().chain())));
+        assertThat(timeline.substring(open.length()))
+                .contains("folded: outage of kv from " + TimeAxis.seconds(outage().fromNanos()));
+    }
+}
