@@ -1,5 +1,6 @@
 package io.biplane.gateway.http;
 
+import io.biplane.sqlserver.control.AuthenticationRules;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.testbed.cluster.NodeStatus;
 
@@ -54,6 +55,8 @@ record ClusterStatus(
      * @param statements what those SQL servers have run, likewise
      * @param crossings requests of those SQL servers for the key-value layer
      * @param users by name, as last read
+     * @param authenticationRules the host-based configurations that its SQL servers know; they
+     *     differ while a change spreads
      */
     record VirtualCluster(
             long id,
@@ -62,7 +65,8 @@ record ClusterStatus(
             Map<String, Integer> connects,
             Map<String, StatementMeter.Reading> statements,
             Crossings crossings,
-            Map<String, UserRecord> users) {
+            Map<String, UserRecord> users,
+            List<String> authenticationRules) {
         boolean isSystem() {
             return name.equals(SYSTEM);
         }
@@ -70,6 +74,13 @@ record ClusterStatus(
         /** Whether it has a SQL server somewhere. */
         boolean isServed() {
             return !sessions.isEmpty();
+        }
+
+        /** Whether a rule for TCP clients rejects the user on any of its SQL servers. */
+        boolean rejects(String user) {
+            return authenticationRules.stream()
+                    .anyMatch(rules -> AuthenticationRules.of(rules, user, false)
+                            == AuthenticationRules.Method.REJECT);
         }
 
         Optional<UserRecord> user(String user) {

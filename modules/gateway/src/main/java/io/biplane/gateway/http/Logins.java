@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /**
  * Who has logged in. A user is one of SQL's: the password is tried in every virtual cluster that is
  * served, and one cookie stands for all that know it. A login lasts as long as its user and the
- * password do. Any thread.
+ * password do, and no host-based rule rejects the user. Any thread.
  *
  * <p>Source: docs/reference/virtual-clusters.md §8.
  */
@@ -38,6 +38,7 @@ final class Logins {
     private record Login(String user, Map<Long, String> credentials) {
         boolean isOf(VirtualCluster cluster) {
             return credentials.containsKey(cluster.id())
+                    && !cluster.rejects(user)
                     && cluster.user(user)
                             .filter(known ->
                                     known.credential().equals(credentials.get(cluster.id())))
@@ -68,7 +69,7 @@ final class Logins {
             // Takes as long for a user that does not exist.
             ScramVerifier verifier = ScramVerifier.parse(credential)
                     .orElseGet(() -> ScramVerifier.ofNobody(cluster.name() + "/" + user));
-            if (cluster.isServed() && verifier.matches(password)) {
+            if (cluster.isServed() && verifier.matches(password) && !cluster.rejects(user)) {
                 credentials.put(cluster.id(), credential);
             }
         }

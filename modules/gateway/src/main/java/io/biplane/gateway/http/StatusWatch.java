@@ -11,9 +11,11 @@ import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.change.WallReached;
 import io.biplane.settings.registry.SettingNames;
+import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.StatementEnded;
 import io.biplane.sqlserver.change.UsersRead;
+import io.biplane.sqlserver.control.AuthenticationRules;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.NodeStatus;
@@ -45,6 +47,11 @@ final class StatusWatch {
     private final TreeMap<TenantId, ClusterStatus.Crossings> crossings = new TreeMap<>();
     /** Who may log in, by virtual cluster. */
     private final TreeMap<TenantId, Directory> users = new TreeMap<>();
+
+    /**
+     * The host-based configuration by virtual cluster and host, as each SQL server last knew it.
+     */
+    private final TreeMap<TenantId, TreeMap<String, String>> rules = new TreeMap<>();
 
     private String defaultTarget;
 
@@ -86,6 +93,9 @@ final class StatusWatch {
                     reached.tenant(),
                     (tenant, count) -> (count == null ? ClusterStatus.Crossings.NONE : count)
                             .with(reached.isLetThrough()));
+        } else if (measurement instanceof SettingsKnown known) {
+            rules.computeIfAbsent(known.tenant(), tenant -> new TreeMap<>())
+                    .put(host, AuthenticationRules.SETTING.in(known.live().current()));
         } else if (measurement instanceof UsersRead read) {
             long askedAtNanos = cluster.simulation().nowNanos() - read.tookNanos();
             users.merge(
@@ -157,9 +167,20 @@ final class StatusWatch {
                     new TreeMap<>(connects.getOrDefault(name, new TreeMap<>())),
                     readings(name),
                     crossings.getOrDefault(entry.getKey(), ClusterStatus.Crossings.NONE),
-                    users.getOrDefault(entry.getKey(), Directory.NONE).users()));
+                    users.getOrDefault(entry.getKey(), Directory.NONE).users(),
+                    authenticationRules(entry.getKey(), name)));
         }
         return all;
+    }
+
+    /** Of the running SQL servers; while none runs, of all that did. */
+    private List<String> authenticationRules(TenantId tenant, String name) {
+        TreeMap<String, Integer> running = of(name);
+        return rules.getOrDefault(tenant, new TreeMap<>()).entrySet().stream()
+                .filter(server -> running.isEmpty() || running.containsKey(server.getKey()))
+                .map(Map.Entry::getValue)
+                .distinct()
+                .toList();
     }
 
     private TreeMap<String, StatementMeter.Reading> readings(String virtualCluster) {

@@ -40,7 +40,8 @@ class ChoiceTest {
                 Map.of(),
                 Map.of(),
                 ClusterStatus.Crossings.NONE,
-                byName);
+                byName,
+                List.of());
     }
 
     private static UserRecord user(String name, String... roles) {
