@@ -189,9 +189,10 @@ rm -f "$store/pipe"
 [ "$code" != 1 ] || [ -f "$store/latest/seeds.tsv" ] || code=70
 
 # A night's floor counts runs, so others would stand in for a seed that hangs; for one of the corpus none may.
+# In seeds.tsv, an apostrophe (\047) precedes a file name that a spreadsheet would read as a formula.
 if { [ "$code" = 0 ] || [ "$code" = 3 ]; } && [ -f "$store/latest/seeds.tsv" ]; then
     once_broken=$([ ! -f "$CORPUS" ] || tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF == 3 && $2 !~ / / { sub(/^\.\//, "", $3); printf ",%s:%s", $3, $1 }')
-    awk -F '\t' -v known=",$known," -v files="$files" -v once_broken="$once_broken," '{ rows[$2]++; sub(/^\.\//, "", $1) }
+    awk -F '\t' -v known=",$known," -v files="$files" -v once_broken="$once_broken," '{ rows[$2]++; sub(/^\047/, "", $1); sub(/^\.\//, "", $1) }
         $3 == "vacuous" && index(once_broken, "," $1 ":" $2 ",") {
         lacks++; print "::error::seed " $2 " of " $1 " was broken once, and tries nothing now: no fault took effect, or nothing was served; keep it among the regressions, or remove it from the corpus" }
         $3 == "ran_out" {
@@ -209,7 +210,7 @@ ran=0
 failing=
 if [ -f "$store/latest/seeds.tsv" ]; then
     ran=$(($(wc -l <"$store/latest/seeds.tsv") - 1))
-    failing=$(awk -F '\t' '$3 == "broken" { printf "%s%s:%s", gap, $1, $2; gap = " " }' "$store/latest/seeds.tsv")
+    failing=$(awk -F '\t' '$3 == "broken" { sub(/^\047/, "", $1); printf "%s%s:%s", gap, $1, $2; gap = " " }' "$store/latest/seeds.tsv")
     [ "$code" != 130 ] || [ -z "$failing" ] || verdict=broken
     output report "$(cd "$store/latest" && pwd -P)"
 fi

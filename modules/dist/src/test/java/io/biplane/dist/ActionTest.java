@@ -220,6 +220,19 @@ class ActionTest {
     }
 
     @Test
+    void when_aFileNameIsEscapedForSpreadsheets_then_itMatchesTheCorpus() throws Exception {
+        Files.writeString(folder.resolve("command"), """
+                #!/bin/sh
+                mkdir "$RUNNER_TEMP/biplane/latest"
+                printf 'file\\tseed\\tverdict\\n\\047@b.yaml\\t7\\tvacuous\\n' >"$RUNNER_TEMP/biplane/latest/seeds.tsv"
+                """);
+        Files.writeString(action.workspace().resolve("seeds.tsv"), "7\tx\t@b.yaml\n");
+
+        assertThat(run(0, "mode", "replay", "corpus", "seeds.tsv").log())
+                .contains("::error::seed 7 of @b.yaml was broken once");
+    }
+
+    @Test
     void when_aSeedOfTheCorpusTriesNothingInItsOwnFile_then_noOtherFileMakesUpForIt()
             throws Exception {
         Files.writeString(folder.resolve("command"), """

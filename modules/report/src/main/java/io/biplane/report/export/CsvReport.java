@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * {@code results.csv}: one value a line, so that files of many runs can be put one behind the
@@ -108,24 +107,22 @@ public final class CsvReport implements ReportWriter {
 
         private void row(
                 String kind, String name, String scope, String unit, String value, String outcome) {
-            text.append(List.of(
-                                    scenario,
-                                    String.valueOf(seed),
-                                    variant,
-                                    kind,
-                                    name,
-                                    scope,
-                                    unit,
-                                    value,
-                                    outcome)
-                            .stream()
-                            .map(Rows::cell)
-                            .collect(Collectors.joining(",")))
+            text.append(String.join(
+                            ",",
+                            cell(scenario),
+                            String.valueOf(seed),
+                            cell(variant),
+                            kind,
+                            cell(name),
+                            cell(scope),
+                            unit,
+                            value,
+                            outcome))
                     .append('\n');
         }
 
         private static String cell(String raw) {
-            String shown = Visible.line(raw);
+            String shown = SpreadsheetText.of(raw);
             return shown.contains(",") || shown.contains("\"")
                     ? "\"" + shown.replace("\"", "\"\"") + "\""
                     : shown;

@@ -28,8 +28,9 @@ import javax.xml.stream.XMLStreamWriter;
 /**
  * {@code junit.xml} as surefire writes it: one suite a variant, one case a check and a threshold.
  * An undecided one is skipped, and a variant that was interrupted or never began has an error. The
- * failure message begins with the command that shows it again. A case's time is the virtual time of
- * the run, so that equal runs give equal files.
+ * failure message begins with the command that shows it again. GitLab shows only the content of
+ * {@code failure}, so both are there too. A case's time is the virtual time of the run, so that
+ * equal runs give equal files.
  */
 public final class JunitReport implements ReportWriter {
     /** @param lines its place in the file, and what else there is to say of a failure */
@@ -53,7 +54,7 @@ public final class JunitReport implements ReportWriter {
                         .filter(one -> one.variant().equals(asked.variant()))
                         .findFirst();
                 if (ran.isPresent() || result.verdict() == RunVerdict.INTERRUPTED) {
-                    suite(xml, result, asked.variant(), ran);
+                    suite(xml, result, asked.variant(), ran, attachment(folder));
                 }
             }
             xml.writeCharacters("\n");
@@ -67,9 +68,26 @@ public final class JunitReport implements ReportWriter {
         WholeFile.write(folder.resolve("junit.xml"), text.toString());
     }
 
+    /**
+     * The report's path from the working directory: GitLab and Jenkins resolve an attachment
+     * against the workspace. A folder elsewhere gets the bare name, so that the file has no path of
+     * this machine.
+     */
+    private static String attachment(Path folder) throws IOException {
+        Path workspace = Path.of("").toRealPath();
+        Path report = folder.toRealPath().resolve("report.html");
+        Path shown =
+                report.startsWith(workspace) ? workspace.relativize(report) : report.getFileName();
+        return "[[ATTACHMENT|" + Visible.line(shown.toString()) + "]]";
+    }
+
     /** @param ran empty when it never began */
     private static void suite(
-            XMLStreamWriter xml, RunResult result, Variant variant, Optional<VariantResult> ran)
+            XMLStreamWriter xml,
+            RunResult result,
+            Variant variant,
+            Optional<VariantResult> ran,
+            String attachment)
             throws XMLStreamException {
         List<Case> cases = ran.map(JunitReport::cases).orElse(List.of());
         String name = result.header().first().name();
@@ -99,7 +117,7 @@ public final class JunitReport implements ReportWriter {
         for (Case one : cases) {
             // Some consumers keep one case of each name.
             begin(xml, name, one.name() + label);
-            end(xml, one, replay);
+            end(xml, one, replay, attachment);
         }
         if (errors > 0) {
             begin(xml, name, "the run comes to its end" + label);
@@ -157,7 +175,7 @@ public final class JunitReport implements ReportWriter {
         xml.writeAttribute("time", "0");
     }
 
-    private static void end(XMLStreamWriter xml, Case one, String replay)
+    private static void end(XMLStreamWriter xml, Case one, String replay, String attachment)
             throws XMLStreamException {
         if (one.outcome() == Outcome.BROKEN) {
             line(xml, 3);
@@ -165,10 +183,15 @@ public final class JunitReport implements ReportWriter {
             // Surefire's reports count a failure without one as a success.
             xml.writeAttribute("type", "biplane.Run");
             xml.writeAttribute("message", Visible.lines(replay + ": " + one.detail()));
+            xml.writeCharacters(Visible.lines(one.detail()) + "\n");
             for (String line : one.lines()) {
                 xml.writeCharacters(Visible.line(line) + "\n");
             }
-            xml.writeCharacters("[[ATTACHMENT|report.html]]");
+            xml.writeCharacters(Visible.line(replay));
+            xml.writeEndElement();
+            line(xml, 3);
+            xml.writeStartElement("system-out");
+            xml.writeCharacters(attachment);
             xml.writeEndElement();
             line(xml, 2);
         } else if (one.outcome() == Outcome.UNKNOWN) {

@@ -1,11 +1,11 @@
 package io.biplane.report.swarm;
 
-import io.biplane.checker.history.Visible;
 import io.biplane.report.export.JsonText;
 import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.report.export.SpreadsheetText;
 
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,7 @@ final class RunLines {
     static String cells(SwarmRun run) {
         return String.join(
                         "\t",
-                        Visible.line(run.file()),
+                        SpreadsheetText.of(run.file()),
                         String.valueOf(run.seed()),
                         word(run.verdict()),
                         String.join(",", digests(run)),
@@ -62,9 +62,9 @@ final class RunLines {
                         faults(run.reach().faults()),
                         word(run.reach().recovery()),
                         run.failure()
-                                .map(failure -> Visible.line(failure.toString()))
+                                .map(failure -> SpreadsheetText.of(failure.toString()))
                                 .orElse(""),
-                        run.drawsOf().toString())
+                        SpreadsheetText.of(run.drawsOf().toString()))
                 + "\n";
     }
 

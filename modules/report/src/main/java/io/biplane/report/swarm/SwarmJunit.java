@@ -61,7 +61,7 @@ final class SwarmJunit {
                 String name = floor.substring(0, floor.indexOf(':'));
                 int number = seen.merge(name, 1, Integer::sum);
                 begin("swarm.floors", number == 1 ? name : name + " " + number);
-                mark("failure", floor);
+                failure(floor, floor);
                 end(2);
             }
             end(1);
@@ -109,29 +109,33 @@ final class SwarmJunit {
             return;
         }
         if (hasFailed(run)) {
-            mark(
-                    "failure",
-                    file.replayCommand(run) + ": "
-                            + run.failureWords().orElse("took another course in another process")
-                            + run.lesserFailures().stream()
-                                    .map(other -> "; " + other)
-                                    .collect(Collectors.joining()));
+            String detail = run.failureWords().orElse("took another course in another process")
+                    + run.lesserFailures().stream()
+                            .map(other -> "; " + other)
+                            .collect(Collectors.joining());
+            String replay = file.replayCommand(run);
+            failure(replay + ": " + detail, detail + "\n" + replay);
         } else {
-            mark(
-                    "skipped",
-                    RunLines.word(run.verdict()).replace('_', ' ')
-                            + run.undecided().map(why -> ": " + why).orElse(""));
+            skipped(RunLines.word(run.verdict()).replace('_', ' ')
+                    + run.undecided().map(why -> ": " + why).orElse(""));
         }
         end(2);
     }
 
-    private void mark(String element, String message) throws XMLStreamException {
+    /** GitLab shows only the content; other consumers show the message. */
+    private void failure(String message, String content) throws XMLStreamException {
         line(3);
-        xml.writeEmptyElement(element);
-        if (element.equals("failure")) {
-            // Surefire's reports count a failure without one as a success.
-            xml.writeAttribute("type", "biplane.Swarm");
-        }
+        xml.writeStartElement("failure");
+        // Surefire's reports count a failure without one as a success.
+        xml.writeAttribute("type", "biplane.Swarm");
+        xml.writeAttribute("message", Visible.lines(message));
+        xml.writeCharacters(Visible.lines(content));
+        xml.writeEndElement();
+    }
+
+    private void skipped(String message) throws XMLStreamException {
+        line(3);
+        xml.writeEmptyElement("skipped");
         xml.writeAttribute("message", Visible.lines(message));
     }
 

@@ -1,12 +1,12 @@
 package io.biplane.report.sweep;
 
-import io.biplane.checker.history.Visible;
 import io.biplane.report.export.Exported;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
 import io.biplane.runner.sweep.VariantStatistics;
+import io.biplane.report.export.SpreadsheetText;
 import io.biplane.scenario.expect.Bound;
 
 import java.util.LinkedHashMap;
@@ -33,7 +33,7 @@ final class SeedTable {
                         .map(VariantStatistics.OfExpectation::name)
                         .forEach(names::add));
         StringBuilder text = new StringBuilder("seed\tvariant\tverdict\tdigest\tevents");
-        names.forEach(name -> text.append('\t').append(Visible.line(name)));
+        names.forEach(name -> text.append('\t').append(SpreadsheetText.of(name)));
         text.append('\n');
         for (SeedRun run : sweep.runs()) {
             boolean isVacuous = sweep.inSwarm().vacuous().contains(run.seed());
@@ -42,7 +42,13 @@ final class SeedTable {
                 row(text, run.seed(), variant, verdict, names);
             }
             for (String stopped : run.stoppedVariants()) {
-                cells(text, run.seed(), Visible.line(stopped), run.ending().name(), "", "");
+                cells(
+                        text,
+                        run.seed(),
+                        SpreadsheetText.of(stopped),
+                        run.ending().name(),
+                        "",
+                        "");
                 text.append("\t".repeat(names.size())).append('\n');
             }
         }
@@ -62,7 +68,7 @@ final class SeedTable {
         cells(
                 text,
                 seed,
-                Visible.line(variant.label()),
+                SpreadsheetText.of(variant.label()),
                 verdict,
                 variant.digest(),
                 String.valueOf(variant.eventCount()));
