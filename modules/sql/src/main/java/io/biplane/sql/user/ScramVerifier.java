@@ -6,7 +6,6 @@ import io.biplane.sql.types.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -54,6 +53,18 @@ public record ScramVerifier(int iterations, Bytes salt, Bytes storedKey, Bytes s
         byte[] salt = Arrays.copyOf(sha256(name.getBytes(StandardCharsets.UTF_8)), SALT_BYTES);
         Bytes nothing = Bytes.wrap(new byte[KEY_BYTES]);
         return new ScramVerifier(ITERATIONS, Bytes.wrap(salt), nothing, nothing);
+    }
+
+    /**
+     * Makes the salt of {@link #ofNobody} depend on a secret. A client that could compute it would
+     * learn which users exist. A real user's verifier is returned unchanged.
+     */
+    public ScramVerifier withMockSaltKey(byte[] key) {
+        if (!Arrays.equals(storedKey.array(), new byte[KEY_BYTES])) {
+            return this;
+        }
+        byte[] keyed = Arrays.copyOf(mac(key).doFinal(salt.array()), SALT_BYTES);
+        return new ScramVerifier(iterations, Bytes.wrap(keyed), storedKey, serverKey);
     }
 
     /** The inverse of {@link #toString}; empty for another text. */
@@ -112,7 +123,7 @@ public record ScramVerifier(int iterations, Bytes salt, Bytes storedKey, Bytes s
 
     /** PBKDF2 with one block. Source: RFC 5802 §2.2, {@code Hi}. */
     private static byte[] salted(String password, byte[] salt, int iterations) {
-        Mac mac = mac(prepared(password).getBytes(StandardCharsets.UTF_8));
+        Mac mac = mac(SaslPrep.prepare(password).getBytes(StandardCharsets.UTF_8));
         mac.update(salt);
         byte[] block = mac.doFinal(new byte[] {0, 0, 0, 1});
         byte[] result = block.clone();
@@ -123,19 +134,6 @@ public record ScramVerifier(int iterations, Bytes salt, Bytes storedKey, Bytes s
             }
         }
         return result;
-    }
-
-    /**
-     * The password as both sides hash it: other spaces as spaces, without what is not seen,
-     * composed. Source: RFC 4013 §2.1 and §2.2.
-     */
-    private static String prepared(String password) {
-        String mapped = password.replaceAll(
-                        "[\\u00A0\\u1680\\u2000-\\u200B\\u202F\\u205F\\u3000]", " ")
-                .replaceAll(
-                        "[\\u00AD\\u034F\\u1806\\u180B-\\u180D\\u200C\\u200D\\u2060\\uFE00-\\uFE0F\\uFEFF]",
-                        "");
-        return Normalizer.normalize(mapped, Normalizer.Form.NFKC);
     }
 
     private static byte[] hmac(byte[] key, String text) {

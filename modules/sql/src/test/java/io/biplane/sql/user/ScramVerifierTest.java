@@ -3,6 +3,8 @@ package io.biplane.sql.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 import java.util.Base64;
 
@@ -33,6 +35,19 @@ class ScramVerifierTest {
         assertThat(verifier.isProof(proof, exchanged + "x")).isFalse();
         assertThat(Base64.getEncoder().encodeToString(verifier.signature(exchanged)))
                 .isEqualTo("6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4=");
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvFileSource(resources = "/scram/libpq-verifiers.txt", delimiter = '|')
+    void it_prepares_a_password_as_libpq_does(String codePoints, String why, String verifier) {
+        StringBuilder password = new StringBuilder();
+        for (String hex : codePoints.split(" ", -1)) {
+            password.appendCodePoint(Integer.parseInt(hex, 16));
+        }
+
+        assertThat(ScramVerifier.parse(verifier).orElseThrow().matches(password.toString()))
+                .as(why)
+                .isTrue();
     }
 
     @Test
