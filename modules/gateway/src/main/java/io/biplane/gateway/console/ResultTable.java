@@ -1,5 +1,6 @@
 package io.biplane.gateway.console;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 
@@ -33,8 +34,11 @@ final class ResultTable {
                 + (result.rows().size() == 1 ? " row)" : " rows)");
     }
 
-    /** A table whose first row is its heading. */
-    static String of(List<List<String>> rows) {
+    /** A table whose first row is its heading. Control characters are escaped. */
+    static String of(List<List<String>> cells) {
+        List<List<String>> rows = cells.stream()
+                .map(row -> row.stream().map(Visible::line).toList())
+                .toList();
         int[] widths = new int[rows.get(0).size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {

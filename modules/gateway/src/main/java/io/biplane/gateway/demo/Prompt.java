@@ -1,5 +1,6 @@
 package io.biplane.gateway.demo;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.live.LiveSession;
@@ -62,7 +63,7 @@ final class Prompt implements LiveSession.Listener {
     public void console(ConsoleOutput output) {
         synchronized (state) {
             if (!output.text().isEmpty()) {
-                terminal.out().print(output.text() + "\n");
+                terminal.out().print(Visible.lines(output.text()) + "\n");
                 terminal.out().flush();
             }
             if (output.isError()) {

@@ -1,5 +1,6 @@
 package io.biplane.gateway.demo;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.console.ConsoleOutput;
@@ -41,12 +42,12 @@ final class Transcript {
         } else if (input.payload() instanceof BorderInput.HungUp hungUp) {
             line("connection " + hungUp.connection() + " closed by the client");
         } else if (input.payload() instanceof String typed) {
-            line("biplane> " + typed);
+            line("biplane> " + Visible.lines(typed));
         }
     }
 
     private void console(ConsoleOutput output) {
-        output.text().lines().forEach(text -> out.print(text + "\n"));
+        Visible.lines(output.text()).lines().forEach(text -> out.print(text + "\n"));
     }
 
     private void socket(BorderOutput output) {
