@@ -31,6 +31,7 @@ class DeterminismRulesTest {
             "io.biplane.raft.truth",
             "io.biplane.storage.file.FileDisk",
             "io.biplane.clustered",
+            "io.biplane.gateway.secret",
             "io.biplane.gateway.socket",
             "io.biplane.gateway.tls",
             "io.biplane.gateway.http",

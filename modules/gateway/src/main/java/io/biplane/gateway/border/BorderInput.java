@@ -4,6 +4,7 @@ import io.biplane.kernel.trace.Hashes;
 import io.biplane.kernel.trace.TraceContent;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.types.Bytes;
+import io.biplane.sqlserver.port.ConnectionSecrets;
 
 /**
  * What a real socket brings into the simulation. Numbers of connections are never used twice in a
@@ -17,11 +18,14 @@ public sealed interface BorderInput extends Outside.Command, TraceContent {
      *
      * @param node whose port it is; empty for that of the load balancer
      * @param isLocal whether it is a unix socket
+     * @param secrets drawn for this connection, outside the simulation
      */
     @TraceName("border.connected")
-    record Connected(long connection, String node, boolean isLocal) implements BorderInput {
+    record Connected(long connection, String node, boolean isLocal, ConnectionSecrets secrets)
+            implements BorderInput {
         @Override
         public long traceHash() {
+            // The secrets reach the digest with the bytes that the server sends.
             return Hashes.text(Hashes.fold(connection, isLocal ? 1 : 0), node);
         }
     }

@@ -15,6 +15,7 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.testbed.client.LoadBalancer;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,12 @@ final class Outside extends AbstractBehavior<Outside.Command> {
      */
     private static final int BALANCER_TRIES = 50;
 
+    /**
+     * How long the load balancer tries to deliver the bytes of a client that has hung up. Our
+     * choice: long enough to try several dead nodes.
+     */
+    private static final Duration LINGER = Duration.ofSeconds(10);
+
     private final HostServices services;
     private final Egress egress;
     private final Backend backend;
@@ -46,7 +53,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
     private final Map<Long, Line> lines = new TreeMap<>();
 
     /** What this machine takes. */
-    sealed interface Command permits BorderInput, FromPort, Chosen, Lost, StartedAnew {}
+    sealed interface Command permits BorderInput, FromPort, Chosen, Lost, StartedAnew, Lingered {}
 
     @TraceName("outside.from-port")
     private record FromPort(PortProtocol.Event event) implements Command {}
@@ -56,6 +63,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
 
     @TraceName("outside.lost")
     private record Lost(Transport.PeerLost peer) implements Command {}
+
+    @TraceName("outside.lingered")
+    private record Lingered(long connection) implements Command {}
 
     /** A process was started on a machine: connections with an earlier one are over. */
     @TraceName("outside.started-anew")
@@ -85,9 +95,17 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         /** Whether no node serves the virtual cluster that is asked for first. */
         private boolean asksForSystem;
 
+        /** Whether the client has closed its socket; it gets no more output. */
+        private boolean isHungUp;
+
         Line(String node) {
             this.node = Optional.of(node).filter(name -> !name.isEmpty());
             this.triesLeft = this.node.isPresent() ? 0 : BALANCER_TRIES;
+        }
+
+        /** Whether the load balancer may still have to send the client's bytes to a node. */
+        boolean isUndelivered() {
+            return triesLeft > 0 || node.isEmpty();
         }
     }
 
@@ -114,6 +132,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
                 .onMessage(BorderInput.Received.class, this::onReceived)
                 .onMessage(BorderInput.Read.class, this::onRead)
                 .onMessage(BorderInput.HungUp.class, this::onHungUp)
+                .onMessage(Lingered.class, this::onLingered)
                 .onMessage(Chosen.class, this::onChosen)
                 .onMessage(FromPort.class, this::onFromPort)
                 .onMessage(Lost.class, lost -> onGone(lost.peer().host()))
@@ -124,7 +143,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
     private Behavior<Command> onConnected(BorderInput.Connected connected) {
         long connection = connected.connection();
         lines.put(connection, new Line(connected.node()));
-        pass(new PortProtocol.Open(connection, connected.isLocal(), events));
+        pass(new PortProtocol.Open(connection, connected.isLocal(), connected.secrets(), events));
         if (connected.node().isEmpty()) {
             choose(connection, "");
         }
@@ -180,9 +199,22 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         return this;
     }
 
+    /** A client may send a cancel request and close before the load balancer has found a node. */
     private Behavior<Command> onHungUp(BorderInput.HungUp hungUp) {
-        pass(new PortProtocol.HungUp(hungUp.connection()));
-        lines.remove(hungUp.connection());
+        long connection = hungUp.connection();
+        pass(new PortProtocol.HungUp(connection));
+        Line line = lines.get(connection);
+        if (line != null && line.isUndelivered()) {
+            line.isHungUp = true;
+            getContext().scheduleOnce(LINGER, getContext().getSelf(), new Lingered(connection));
+        } else {
+            lines.remove(connection);
+        }
+        return this;
+    }
+
+    private Behavior<Command> onLingered(Lingered lingered) {
+        lines.remove(lingered.connection());
         return this;
     }
 
@@ -191,7 +223,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         Line line = lines.get(command.connection());
         if (line != null) {
             line.node.ifPresent(node -> send(node, command));
-            if (line.triesLeft > 0 || line.node.isEmpty()) {
+            if (line.isUndelivered()) {
                 line.unanswered.add(command);
             }
         }
@@ -201,6 +233,10 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         PortProtocol.Event event = message.event();
         Line line = lines.get(event.connection());
         if (line == null) {
+            return this;
+        }
+        if (line.isHungUp) {
+            lines.remove(event.connection());
             return this;
         }
         line.triesLeft = 0;
@@ -238,7 +274,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
     }
 
     private void close(long connection, boolean isReset) {
-        lines.remove(connection);
-        egress.send(Border.CHANNEL, new BorderOutput.Closed(connection, isReset));
+        Line line = lines.remove(connection);
+        if (line != null && !line.isHungUp) {
+            egress.send(Border.CHANNEL, new BorderOutput.Closed(connection, isReset));
+        }
     }
 }

@@ -20,6 +20,9 @@ public final class Console {
     /** Name of the inbox's and the egress's channel. */
     public static final String CHANNEL = "console";
 
+    /** Is submitted in place of a command whose password could not be replaced by its verifier. */
+    public static final String ESCAPED_PASSWORD = "\\fault (a step with a password and escapes)";
+
     private final Simulation simulation;
     private final Map<String, ConsoleCommand> commands = new LinkedHashMap<>();
     private final Statement statement;
@@ -65,6 +68,11 @@ public final class Console {
         Answer answer = (text, isError) ->
                 simulation.egress().send(CHANNEL, new ConsoleOutput(number, text, true, isError));
         String trimmed = line.strip();
+        if (trimmed.equals(ESCAPED_PASSWORD)) {
+            answer.error("a step that sets a password cannot have backslashes or doubled quotes;"
+                    + " type the statement at the prompt: ALTER USER ada PASSWORD 'it''s'");
+            return;
+        }
         if (!trimmed.startsWith("\\")) {
             statement.perform(trimmed, answer);
             return;

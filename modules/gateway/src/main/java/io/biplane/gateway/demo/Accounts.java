@@ -1,10 +1,7 @@
 package io.biplane.gateway.demo;
 
-import io.biplane.base.random.Decisions;
-import io.biplane.base.random.SimRandom;
-import io.biplane.base.random.Streams;
 import io.biplane.gateway.recording.SessionPlan.Statement;
-import io.biplane.sql.user.ScramVerifier;
+import io.biplane.gateway.secret.Entropy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +29,10 @@ final class Accounts {
     private Accounts() {}
 
     /** The statements that make them, without the password. */
-    static List<Statement> of(Optional<String> password, String home, long seed) {
+    static List<Statement> of(Optional<String> password, String home) {
         List<Statement> statements = new ArrayList<>();
         if (password.isPresent()) {
-            String verifier = verifier(password.get(), seed);
+            String verifier = Entropy.verifier(password.get()).toString();
             for (String virtualCluster : new TreeSet<>(List.of("system", home))) {
                 add(
                         statements,
@@ -51,15 +48,5 @@ final class Accounts {
 
     private static void add(List<Statement> statements, String virtualCluster, String sql) {
         statements.add(new Statement(virtualCluster, sql));
-    }
-
-    /** The same for the same seed, so that two demos of one command line begin alike. */
-    private static String verifier(String password, long seed) {
-        SimRandom random = new Streams(seed, Decisions.off()).stream("demo.password");
-        byte[] salt = new byte[ScramVerifier.SALT_BYTES];
-        for (int i = 0; i < salt.length; i++) {
-            salt[i] = (byte) random.nextInt(256);
-        }
-        return ScramVerifier.of(password, salt, ScramVerifier.ITERATIONS).toString();
     }
 }

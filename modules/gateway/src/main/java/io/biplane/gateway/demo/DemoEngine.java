@@ -7,6 +7,7 @@ import io.biplane.gateway.live.Replay;
 import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.recording.UnreadableRecording;
+import io.biplane.gateway.secret.Passwords;
 import io.biplane.gateway.tls.ServerCertificate;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
@@ -25,6 +26,7 @@ import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -54,14 +56,11 @@ public final class DemoEngine implements LiveEngine {
                 DemoScenario.of(request.cluster(), request.access().password().isPresent());
         SessionPlan plan = new SessionPlan(
                 request.build(),
-                request.flags(),
+                recordableFlags(request),
                 scenario.text(),
                 request.cluster().seed(),
                 scenario.home(),
-                Accounts.of(
-                        request.access().password(),
-                        scenario.home(),
-                        request.cluster().seed()));
+                Accounts.of(request.access().password(), scenario.home()));
         try (OwnFolder own = new OwnFolder()) {
             Path recording = request.recording().orElse(own.path().resolve("session"));
             Optional<Path> certificate = request.access()
@@ -79,6 +78,18 @@ public final class DemoEngine implements LiveEngine {
         } catch (IOException failure) {
             throw new CannotServe(failure.getMessage());
         }
+    }
+
+    /** The command line has each {@code -e} line as it was typed. */
+    private static String recordableFlags(DemoRequest request) {
+        String flags = request.flags();
+        for (String line : request.statements().stream()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList()) {
+            // Longest first: replacing a line inside a longer one would hide the longer one.
+            flags = flags.replace(line, Passwords.replaceInLine(line));
+        }
+        return flags;
     }
 
     /** Before anything is begun or replaced. */

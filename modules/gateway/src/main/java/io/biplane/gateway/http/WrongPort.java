@@ -43,7 +43,7 @@ record WrongPort(String node, int sqlPort) implements NodePort {
 
     /** Nobody gets as far as to be asked for a proof. */
     @Override
-    public byte[] nonce(int count) {
-        return new byte[count];
+    public byte[] nonce() {
+        return new byte[0];
     }
 }

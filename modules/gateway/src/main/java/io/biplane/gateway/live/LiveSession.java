@@ -9,6 +9,7 @@ import io.biplane.gateway.http.WebConsole;
 import io.biplane.gateway.recording.Mark;
 import io.biplane.gateway.recording.Recorder;
 import io.biplane.gateway.recording.SessionPlan;
+import io.biplane.gateway.secret.Passwords;
 import io.biplane.gateway.socket.SocketServer;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.kernel.pace.WallClock;
@@ -188,8 +189,9 @@ public final class LiveSession implements AutoCloseable {
      * @return the line's number: from 1, in the order they are typed, whoever types
      */
     public long type(String line) {
+        String recordable = Passwords.replaceInLine(line);
         synchronized (typed) {
-            world.simulation().inbox().submit(Console.CHANNEL, line);
+            world.simulation().inbox().submit(Console.CHANNEL, recordable);
             return typed.incrementAndGet();
         }
     }

@@ -6,6 +6,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.sql.types.Bytes;
+import io.biplane.sqlserver.port.ConnectionSecrets;
 
 /**
  * How entries of a recording are written. The first byte tells what one is; new kinds get new
@@ -26,11 +27,14 @@ final class Entries {
     private static final int INPUT = 3;
 
     private static final int TEXT = 0;
+    /** Read only, like {@link #CONNECTED_LOCALLY}: a connection without its secrets. */
     private static final int CONNECTED = 1;
+
     private static final int RECEIVED = 2;
     private static final int READ = 3;
     private static final int HUNG_UP = 4;
     private static final int CONNECTED_LOCALLY = 5;
+    private static final int CONNECTED_WITH_SECRETS = 6;
 
     private Entries() {}
 
@@ -65,9 +69,11 @@ final class Entries {
 
     private static void write(BorderInput input, ByteWriter out) {
         if (input instanceof BorderInput.Connected connected) {
-            out.u8(connected.isLocal() ? CONNECTED_LOCALLY : CONNECTED)
+            out.u8(CONNECTED_WITH_SECRETS)
                     .varint(connected.connection())
-                    .text(connected.node());
+                    .text(connected.node())
+                    .bool(connected.isLocal());
+            connected.secrets().write(out);
         } else if (input instanceof BorderInput.Received received) {
             out.u8(RECEIVED)
                     .varint(received.connection())
@@ -105,8 +111,12 @@ final class Entries {
         int kind = in.u8();
         return switch (kind) {
             case TEXT -> in.text();
-            case CONNECTED -> new BorderInput.Connected(in.varint(), in.text(), false);
-            case CONNECTED_LOCALLY -> new BorderInput.Connected(in.varint(), in.text(), true);
+            case CONNECTED, CONNECTED_LOCALLY ->
+                new BorderInput.Connected(
+                        in.varint(), in.text(), kind == CONNECTED_LOCALLY, ConnectionSecrets.NONE);
+            case CONNECTED_WITH_SECRETS ->
+                new BorderInput.Connected(
+                        in.varint(), in.text(), in.bool(), ConnectionSecrets.read(in));
             case RECEIVED -> new BorderInput.Received(in.varint(), Bytes.wrap(in.varBytes()));
             case READ -> new BorderInput.Read(in.varint(), in.varint32());
             case HUNG_UP -> new BorderInput.HungUp(in.varint());

@@ -6,10 +6,8 @@
  * {@link io.biplane.gateway.recording.RecordedSession} reads.
  *
  * <p>Invariants: the file is its owner's alone; it can be read after a death at any instant, up to
- * the last mark that was durable; what a client sent is in it as it came, passwords of
- * {@code SCRAM} logins hence not.
- *
- * <p>Known gap: a password written out in a statement is in the file as it was typed.
+ * the last mark that was durable; what a client sent is in it as it entered the simulation, with
+ * verifiers in place of passwords ({@code gateway.secret}).
  *
  * <p>Thread and time: the recorder has a thread of its own and real time.
  */

@@ -2,6 +2,7 @@ package io.biplane.gateway.socket;
 
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
+import io.biplane.gateway.secret.PasswordFilter;
 import io.biplane.gateway.tls.ClientChannel;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
@@ -32,6 +33,7 @@ final class ClientSocket {
     private final SelectionKey key;
     private final ClientChannel client;
     private final Consumer<BorderInput> inputs;
+    private final PasswordFilter filter = new PasswordFilter();
     private final ArrayDeque<ByteBuffer> unwritten = new ArrayDeque<>();
     /** Of the client's bytes, those the server has not taken. */
     private int untakenCount;
@@ -71,30 +73,44 @@ final class ClientSocket {
     /** Reads what there is, as far as the window lets. */
     void read(ByteBuffer buffer) {
         try {
-            int count;
             do {
-                buffer.clear().limit(Math.min(buffer.capacity(), room()));
-                count = client.read(buffer);
-                if (count > 0) {
-                    byte[] content = new byte[count];
-                    buffer.flip().get(content);
-                    untakenCount += count;
+                int count = filter.isDrained() ? fill(buffer) : 0;
+                if (count < 0) {
+                    hungUp();
+                    return;
+                }
+                if (!filter.canProceed()) {
+                    break;
+                }
+                byte[] content = filter.take(room());
+                if (content.length > 0) {
+                    untakenCount += content.length;
                     inputs.accept(new BorderInput.Received(number, Bytes.wrap(content)));
                 }
-            } while (count > 0 && hasMore());
-            if (count < 0) {
-                hungUp();
-            } else {
-                want();
-            }
+            } while (hasMore());
+            want();
         } catch (IOException reset) {
             hungUp();
         }
     }
 
+    /** Reads once into the filter; the count of bytes, negative at the end of the stream. */
+    private int fill(ByteBuffer buffer) throws IOException {
+        buffer.clear().limit(Math.min(buffer.capacity(), room()));
+        int count = client.read(buffer);
+        if (count > 0) {
+            byte[] content = new byte[count];
+            buffer.flip().get(content);
+            filter.add(content);
+        }
+        return count;
+    }
+
     /** Whether there is something to read that the socket will not tell of. */
     boolean hasMore() {
-        return end == End.OPEN && room() > 0 && client.hasMore();
+        return end == End.OPEN
+                && room() > 0
+                && (filter.isDrained() ? client.hasMore() : filter.canProceed());
     }
 
     private int room() {
@@ -143,6 +159,7 @@ final class ClientSocket {
     /** What the simulation says. */
     void take(BorderOutput output) {
         if (output instanceof BorderOutput.Sent sent) {
+            filter.onServerBytes(sent.bytes().array());
             unwritten.add(ByteBuffer.wrap(sent.bytes().array()));
             write();
         } else if (output instanceof BorderOutput.Taken taken) {
@@ -189,7 +206,7 @@ final class ClientSocket {
 
     /** Asks to be called when there is something to do. */
     private void want() {
-        int reads = end == End.OPEN && room() > 0 ? SelectionKey.OP_READ : 0;
+        int reads = end == End.OPEN && room() > 0 && filter.isDrained() ? SelectionKey.OP_READ : 0;
         int writes = isAllWritten() ? 0 : SelectionKey.OP_WRITE;
         if (key.isValid()) {
             key.interestOps(reads | writes);

@@ -2,6 +2,7 @@ package io.biplane.gateway.socket;
 
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
+import io.biplane.gateway.secret.Entropy;
 import io.biplane.gateway.tls.ClientChannel;
 import io.biplane.gateway.tls.PlainChannel;
 import io.biplane.gateway.tls.StartupChannel;
@@ -39,6 +40,7 @@ public final class SocketServer implements AutoCloseable {
     /** Connections that wait to be taken. Our choice: more than clients connect within a tick. */
     private static final int BACKLOG = 1_024;
 
+    private final Entropy entropy = new Entropy();
     private final Selector selector;
     private final Consumer<BorderInput> inputs;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -216,7 +218,8 @@ public final class SocketServer implements AutoCloseable {
                     new ClientSocket(number, key, channel(channel, isLocal), inputs);
             key.attach(connection);
             connections.put(number, connection);
-            inputs.accept(new BorderInput.Connected(number, (String) port.attachment(), isLocal));
+            inputs.accept(new BorderInput.Connected(
+                    number, (String) port.attachment(), isLocal, entropy.connectionSecrets()));
         } catch (IOException gone) {
             // The client gave up before it was taken: nobody waits for an answer.
             selector.wakeup();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.gateway.border.BorderInput;
+import io.biplane.gateway.secret.Entropy;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.sql.types.Bytes;
 
@@ -28,7 +29,11 @@ class RecordingTest {
             List.of(new SessionPlan.Statement("system", "SELECT 1")));
 
     private static final List<RecordedInput> INPUTS = List.of(
-            new RecordedInput(10, 5, "sockets", new BorderInput.Connected(1, "n1", false)),
+            new RecordedInput(
+                    10,
+                    5,
+                    "sockets",
+                    new BorderInput.Connected(1, "n1", false, new Entropy().connectionSecrets())),
             new RecordedInput(
                     11, 5, "sockets", new BorderInput.Received(1, Bytes.wrap(new byte[] {0, -1}))),
             new RecordedInput(12, 6, "sockets", new BorderInput.Read(1, 70_000)),
@@ -54,6 +59,23 @@ class RecordingTest {
         assertThat(read.plan()).isEqualTo(PLAN);
         assertThat(read.inputs()).isEqualTo(INPUTS);
         assertThat(read.marks()).containsExactly(new Mark(10, 5, 1), new Mark(400, 1L << 51, -2));
+    }
+
+    /** Commit 0178fbfef recorded it: psql at the load balancer, psql at a unix socket, a line. */
+    @Test
+    void when_aRecordingHasNoConnectionSecrets_then_itOpensWhole() throws Exception {
+        RecordedSession read = RecordedSession.read(
+                Path.of(getClass().getResource("/recording-1/session").toURI()));
+        List<Object> inputs = read.inputs().stream().map(RecordedInput::payload).toList();
+
+        assertThat(read.plan().home()).isEqualTo("demoapp");
+        assertThat(inputs)
+                .filteredOn(BorderInput.Connected.class::isInstance)
+                .map(BorderInput.Connected.class::cast)
+                .map(connected -> connected.node() + " " + connected.isLocal())
+                .containsExactly(" false", "n1 true");
+        assertThat(inputs).filteredOn(BorderInput.Received.class::isInstance).hasSize(6);
+        assertThat(inputs).contains("ALTER USER ada PASSWORD 'from-prompt'");
     }
 
     @Test

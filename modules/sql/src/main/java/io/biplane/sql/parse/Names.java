@@ -7,6 +7,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.style.Utf8;
 
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.Token;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -73,9 +74,15 @@ final class Names {
 
     /** The value of a string literal, escapes resolved. */
     static String string(BiplaneSqlParser.StringContext context) {
-        String raw = context.getText();
-        if (context.ESCAPE_STRING() != null) {
-            return Utf8.decode(unescape(raw.substring(2, raw.length() - 1), position(context)));
+        return string(context.getStart());
+    }
+
+    /** The same for the literal's token. */
+    static String string(Token literal) {
+        String raw = literal.getText();
+        if (literal.getType() == BiplaneSqlLexer.ESCAPE_STRING) {
+            int position = literal.getStartIndex() + 1;
+            return Utf8.decode(unescape(raw.substring(2, raw.length() - 1), position));
         }
         return raw.substring(1, raw.length() - 1).replace("''", "'");
     }

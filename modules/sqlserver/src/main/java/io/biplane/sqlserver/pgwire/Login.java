@@ -77,8 +77,7 @@ final class Login {
         }
         String first = Utf8.decode(body.raw(body.i32()));
         body.end();
-        ScramExchange exchange =
-                ScramExchange.begin(verifier, first, node.nonce(ScramExchange.NONCE_BYTES));
+        ScramExchange exchange = ScramExchange.begin(verifier, first, node.nonce());
         answer(SASL_CONTINUE, exchange.challenge());
         return Promise.ready(new Answer(last -> onLast(exchange, last)));
     }

@@ -20,6 +20,6 @@ public interface NodePort {
     /** What another connection cancels this one's statements with. */
     CancelKey cancelKey();
 
-    /** Bytes that nobody guesses. */
-    byte[] nonce(int count);
+    /** The server's nonce for this connection's one SCRAM exchange. */
+    byte[] nonce();
 }

@@ -46,10 +46,12 @@ public final class PortProtocol {
      * A connection stands.
      *
      * @param isLocal whether it comes from the node's own machine, over a unix socket
+     * @param secrets its cancel secret and what its SCRAM exchange needs
      * @param client is told what the server sends
      */
     @TraceName("port.open")
-    public record Open(long connection, boolean isLocal, ActorRef<Event> client)
+    public record Open(
+            long connection, boolean isLocal, ConnectionSecrets secrets, ActorRef<Event> client)
             implements FromClient {}
 
     /** The client's next bytes, cut anywhere. */

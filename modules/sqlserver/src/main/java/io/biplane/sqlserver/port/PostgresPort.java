@@ -8,7 +8,6 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 
 import io.biplane.base.id.NodeId;
-import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.address.AddressBook;
@@ -27,7 +26,6 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
     private static final int CONNECTION_BITS = 20;
 
     private final Setup setup;
-    private final SimRandom secrets;
     private final TreeMap<Long, Open> connections = new TreeMap<>();
     private final TreeMap<Integer, Open> byProcessId = new TreeMap<>();
     private int lastNumber;
@@ -52,7 +50,6 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
     private PostgresPort(ActorContext<PortProtocol.Command> context, Setup setup) {
         super(context);
         this.setup = setup;
-        this.secrets = setup.services().random("pgwire");
     }
 
     /** A port without connections. */
@@ -74,7 +71,7 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
 
     private Behavior<PortProtocol.Command> onOpen(PortProtocol.Open open) {
         int processId = nextProcessId();
-        CancelKey key = new CancelKey(processId, (int) secrets.nextLong());
+        CancelKey key = new CancelKey(processId, open.secrets().cancelSecret());
         PortConnection.Setup connection = new PortConnection.Setup(setup, key, open, this::cancel);
         ActorRef<PortConnection.Command> actor =
                 getContext().spawn(PortConnection.create(connection), "connection-" + processId);

@@ -3,13 +3,13 @@ package io.biplane.sqlserver.port;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.base.random.SimRandom;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;
 import io.biplane.sql.session.SqlSession;
+import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.pgwire.LoginRequest;
 import io.biplane.sqlserver.pgwire.NodePort;
@@ -88,7 +88,10 @@ final class SessionLink implements NodePort, SessionPort {
                     String verifier = ((ConnectProtocol.Identified) answer).verifier();
                     long workNanos = setup.port().costs().login().scramNanos();
                     setup.port().services().charge(verifier.isEmpty() ? 0 : workNanos);
-                    return verifier;
+                    byte[] key = setup.client().secrets().mockSaltKey().array();
+                    return ScramVerifier.parse(verifier)
+                            .map(asked -> asked.withMockSaltKey(key).toString())
+                            .orElse(verifier);
                 });
     }
 
@@ -156,12 +159,7 @@ final class SessionLink implements NodePort, SessionPort {
     }
 
     @Override
-    public byte[] nonce(int count) {
-        SimRandom random = setup.port().services().random("pgwire");
-        byte[] nonce = new byte[count];
-        for (int i = 0; i < count; i++) {
-            nonce[i] = (byte) random.nextInt(256);
-        }
-        return nonce;
+    public byte[] nonce() {
+        return setup.client().secrets().nonce().array();
     }
 }

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.sql.types.Bytes;
+import io.biplane.sqlserver.port.ConnectionSecrets;
 import io.biplane.sqlserver.port.PortProtocol;
 
 import java.util.List;
@@ -15,8 +16,10 @@ final class PortWire {
             WireCodec.of(
                     110,
                     PortProtocol.Open.class,
-                    (open, out) ->
-                            out.ref(open.client()).varint(open.connection()).bool(open.isLocal()),
+                    (open, out) -> open.secrets()
+                            .write(out.ref(open.client())
+                                    .varint(open.connection())
+                                    .bool(open.isLocal())),
                     PortWire::readOpen),
             WireCodec.of(
                     111,
@@ -60,6 +63,6 @@ final class PortWire {
 
     private static PortProtocol.Open readOpen(WireReader in) {
         ActorRef<PortProtocol.Event> client = in.ref();
-        return new PortProtocol.Open(in.varint(), in.bool(), client);
+        return new PortProtocol.Open(in.varint(), in.bool(), ConnectionSecrets.read(in), client);
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.sql.types.Bytes;
+import io.biplane.sqlserver.port.ConnectionSecrets;
 import io.biplane.sqlserver.port.PortProtocol;
 
 import java.io.ByteArrayOutputStream;
@@ -87,7 +88,8 @@ final class PortClient {
                             .send(
                                     dial.node(),
                                     PortProtocol.SERVICE,
-                                    new PortProtocol.Open(dial.number(), false, self));
+                                    new PortProtocol.Open(
+                                            dial.number(), false, ConnectionSecrets.NONE, self));
                     return Behaviors.same();
                 })
                 .onMessage(Order.class, order -> {

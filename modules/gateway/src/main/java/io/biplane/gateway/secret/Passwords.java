@@ -1,0 +1,45 @@
+package io.biplane.gateway.secret;
+
+import io.biplane.gateway.console.Console;
+import io.biplane.sql.parse.PasswordLiterals;
+import io.biplane.sql.user.ScramVerifier;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Replaces the passwords in SQL text and prompt lines by their verifiers. Any thread. */
+public final class Passwords {
+    /** A statement with a password inside the YAML of a {@code \fault} step. */
+    private static final Pattern IN_STEP =
+            Pattern.compile("(?is)\\b(?:create|alter)\\s+(?:user|role)\\b.*password.*");
+
+    private Passwords() {}
+
+    /** A line for the prompt: a statement, or a command whose step may hold one. */
+    public static String replaceInLine(String line) {
+        if (!line.strip().startsWith("\\")) {
+            return replaceInSql(line).sql();
+        }
+        Matcher statement = IN_STEP.matcher(line);
+        if (!statement.find()) {
+            return line;
+        }
+        // Under YAML's escapes the SQL lexer would read another password than the step has.
+        if (statement.group().contains("\\") || statement.group().contains("''")) {
+            return Console.ESCAPED_PASSWORD;
+        }
+        return line.substring(0, statement.start())
+                + replaceInSql(statement.group()).sql();
+    }
+
+    static PasswordLiterals.Replaced replaceInSql(String sql) {
+        return PasswordLiterals.replace(sql, Passwords::verifier);
+    }
+
+    /** The server rejects an empty password, and stores a verifier as it is. */
+    private static String verifier(String password) {
+        return password.isEmpty() || ScramVerifier.parse(password).isPresent()
+                ? password
+                : Entropy.verifier(password).toString();
+    }
+}

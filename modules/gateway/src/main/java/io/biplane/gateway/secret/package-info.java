@@ -1,0 +1,15 @@
+/**
+ * Keeps secrets unpredictable and passwords out of recordings.
+ *
+ * <p>Entry types: {@link io.biplane.gateway.secret.Entropy} draws cancel secrets, nonces and salts.
+ * {@link io.biplane.gateway.secret.PasswordFilter} and {@link io.biplane.gateway.secret.Passwords}
+ * replace passwords by their verifiers.
+ *
+ * <p>All of it happens before an input enters the simulation. The trace hashes the input, so a
+ * replay needs exactly the bytes that entered.
+ *
+ * <p>Left out: passwords in a scenario file, which a recording holds as written.
+ *
+ * <p>Thread and time: the threads of sockets and prompts; never the simulation's.
+ */
+package io.biplane.gateway.secret;

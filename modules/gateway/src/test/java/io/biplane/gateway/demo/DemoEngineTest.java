@@ -1,0 +1,95 @@
+package io.biplane.gateway.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.biplane.gateway.recording.RecordedSession;
+import io.biplane.testbed.live.DemoRequest;
+import io.biplane.testbed.live.Terminal;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@code biplane demo -e} prints and records. */
+@Timeout(300)
+class DemoEngineTest {
+    @TempDir
+    Path folder;
+
+    /** Runs a demo of one node with seed 1 and returns what it printed. */
+    private String demo(String recording, String... lines) {
+        DemoRequest request = new DemoRequest(
+                "test",
+                "demo --nodes 1 -e " + String.join(" -e ", lines),
+                new DemoRequest.Cluster(
+                        Optional.empty(),
+                        1,
+                        DemoRequest.Layout.DEMOAPP,
+                        List.of(),
+                        false,
+                        false,
+                        1),
+                new DemoRequest.Access(
+                        "127.0.0.1",
+                        17_000,
+                        17_100,
+                        Optional.of("demo"),
+                        new DemoRequest.Files(
+                                Optional.empty(), Optional.of(folder), Optional.empty())),
+                List.of(lines),
+                Optional.of(folder.resolve(recording)));
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(printed, true, UTF_8);
+        new DemoEngine()
+                .demo(
+                        request,
+                        new Terminal(InputStream.nullInputStream(), out, out, false, () -> false));
+        return printed.toString(UTF_8);
+    }
+
+    @Test
+    void when_resultsHaveControlCharacters_then_thePromptEscapesThem() {
+        String printed = demo(
+                "session",
+                "SELECT e'\\x1b[2J\\r\\n\\u009b' AS \"a\u0007\", 1 AS b",
+                "SELECT e'\\x1b[2J'::INT");
+
+        assertThat(printed.lines().limit(3))
+                .containsExactly(
+                        "a\\u0007              b",
+                        "----------------------",
+                        "\\u001b[2J\\r\\n\\u009b  1");
+        assertThat(printed.lines().skip(4)).anyMatch(error -> error.contains("\\u001b[2J"));
+        assertThat(printed.replace("\n", "")).doesNotContainPattern("\\p{Cc}");
+    }
+
+    @Test
+    void when_theCommandLineHasAPassword_then_theRecordingHasNot() throws Exception {
+        assertThat(demo("session", "CREATE USER ada PASSWORD 'hush'")).contains("CREATE ROLE");
+
+        assertThat(Files.readString(folder.resolve("session"), ISO_8859_1))
+                .contains("-e CREATE USER ada")
+                .doesNotContain("hush");
+    }
+
+    @Test
+    void when_twoDemosHaveOneSeedAndPassword_then_theirVerifiersDiffer() {
+        demo("first", "SELECT 1");
+        demo("second", "SELECT 1");
+
+        assertThat(RecordedSession.read(folder.resolve("first")).plan().setUp())
+                .isNotEqualTo(
+                        RecordedSession.read(folder.resolve("second")).plan().setUp());
+    }
+}

@@ -1,0 +1,143 @@
+package io.biplane.gateway.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.biplane.gateway.live.RawClient.Challenge;
+import io.biplane.gateway.recording.RecordedSession;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Secrets of real clients do not follow from the seed, and passwords are not recorded. */
+@Timeout(300)
+class SessionSecretsTest {
+    private final Sessions.Typist typist = new Sessions.Typist();
+
+    @TempDir
+    Path folder;
+
+    private int port;
+
+    private LiveSession start(Path recording) throws IOException {
+        Ports ports = Ports.free(InetAddress.getLoopbackAddress(), 16_000, 3);
+        port = ports.first();
+        return new LiveSession(Sessions.plan(1), Endpoints.plain(ports), recording, typist);
+    }
+
+    /** Fails if the replay's digest differs from the recorded one. */
+    private static void replay(Path recording) {
+        try (Replay replay = new Replay(RecordedSession.read(recording))) {
+            while (replay.hasNext()) {
+                replay.step();
+            }
+        }
+    }
+
+    private boolean logsIn(String user, String password) throws IOException {
+        try (RawClient client = new RawClient(port, user)) {
+            return client.prove(client.challenge(), password);
+        }
+    }
+
+    private Challenge challenge(String user) throws IOException {
+        try (RawClient client = new RawClient(port, user)) {
+            return client.challenge();
+        }
+    }
+
+    /** The cancel secret, a nonce, the salt of a user, and the salt shown for an unknown user. */
+    private List<String> secrets(Path recording) throws IOException {
+        try (LiveSession unused = start(recording);
+                RawClient root = new RawClient(port, "root")) {
+            RawClient.Message key = root.untilReady().stream()
+                    .filter(message -> message.type() == 'K')
+                    .findFirst()
+                    .orElseThrow();
+            root.query("CREATE USER ada PASSWORD 'secret'");
+            Challenge ada = challenge("ada");
+            assertThat(logsIn("ada", "secret")).isTrue();
+            String mockSalt = challenge("nobody").salt();
+            assertThat(challenge("nobody").salt())
+                    .as("stable, like a real one")
+                    .isEqualTo(mockSalt);
+            assertThat(challenge("nobody_else").salt()).isNotEqualTo(mockSalt);
+            return List.of(
+                    String.valueOf(ByteBuffer.wrap(key.body()).getInt(4)),
+                    ada.nonce(),
+                    ada.salt(),
+                    mockSalt);
+        }
+    }
+
+    @Test
+    void when_twoSessionsHaveOneSeed_then_theirSecretsDifferAndReplayStillWorks() throws Exception {
+        List<String> first = secrets(folder.resolve("first"));
+
+        assertThat(secrets(folder.resolve("second"))).doesNotContainAnyElementsOf(first);
+        replay(folder.resolve("first"));
+    }
+
+    @Test
+    void when_passwordsAreSet_then_theyWorkAndTheRecordingHasNone() throws Exception {
+        Path recording = folder.resolve("session");
+        try (LiveSession session = start(recording);
+                RawClient root = new RawClient(port, "root")) {
+            // Sent before the login is answered.
+            assertThat(root.query("CREATE USER simple PASSWORD 'hush-1'")).isNotEmpty();
+            assertThat(root.answers()).contains("CREATE ROLE");
+            // Longer than the flow-control window.
+            assertThat(root.query(
+                            "CREATE USER long /*" + " ".repeat(200_000) + "*/ PASSWORD 'hush-2'"))
+                    .contains("CREATE ROLE");
+            assertThat(extended(root, "CREATE USER parsed PASSWORD e'hush\\x2d3'", "\0\0"))
+                    .contains("CREATE ROLE");
+            assertThat(typist.type(session, "CREATE USER typed WITH PASSWORD 'hush-''4'"))
+                    .isEqualTo("CREATE ROLE");
+            typist.type(
+                    session,
+                    "\\fault sql: { statement: \"CREATE USER step PASSWORD 'hush-5'\","
+                            + " virtual_cluster: demoapp }");
+            typist.type(session, "\\time run 1s");
+            typist.type(session, "\\time resume");
+
+            assertThat(root.query("ALTER USER simple PASSWORD \"hush-6\"")).contains("42601");
+            assertThat(extended(root, "ALTER USER simple PASSWORD $1", "\0\1\0\0\0\6hush-7"))
+                    .contains("42601");
+            assertThat(typist.type(session, "\\fault sql: 'ALTER USER step PASSWORD ''hush-8'''"))
+                    .contains("type the statement at the prompt");
+            assertThat(extended(root, "SELECT $1::STRING", "\0\1\0\0\0\4kept")).contains("kept");
+
+            assertThat(logsIn("simple", "hush-1")).isTrue();
+            assertThat(logsIn("long", "hush-2")).isTrue();
+            assertThat(logsIn("parsed", "hush-3")).isTrue();
+            assertThat(logsIn("typed", "hush-'4")).isTrue();
+            assertThat(logsIn("step", "hush-5")).isTrue();
+            assertThat(logsIn("simple", "hush-2")).isFalse();
+        }
+
+        assertThat(Files.readString(recording, ISO_8859_1).replace(" ", ""))
+                .contains("CREATEUSERsimple")
+                .doesNotContain("hush");
+        replay(recording);
+    }
+
+    /** @param parameters their count, then the length and the bytes of each */
+    private static String extended(RawClient client, String sql, String parameters)
+            throws IOException {
+        client.send(RawClient.message('P', "\0" + sql + "\0\0\0"));
+        client.send(RawClient.message('B', "\0\0\0\0" + parameters + "\0\0"));
+        client.send(RawClient.message('E', "\0\0\0\0\0"));
+        client.send(RawClient.message('S', ""));
+        return client.answers();
+    }
+}
