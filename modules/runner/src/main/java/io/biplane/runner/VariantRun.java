@@ -454,6 +454,9 @@ final class VariantRun implements AutoCloseable {
             }
             if (at % SECOND_NANOS == 0) {
                 world.sweep();
+                if (hasLanes) {
+                    recorder.lookAtQuorums(at, Availability.withoutQuorum(clusters()));
+                }
             }
             if (at % PROGRESS_NANOS == 0) {
                 observer.progress(scenario, at);

@@ -219,7 +219,7 @@ public record Troubles(
                 segment.value().equals("DRAINING")
                         ? condition(Kind.SESSION, lane, segment, "was drained")
                         : Optional.empty();
-            case LEASE, LEADER, LIVENESS, CONNECTIONS, BACKEND, DESCRIPTOR_LEASE ->
+            case LEASE, LEADER, QUORUM, LIVENESS, CONNECTIONS, BACKEND, DESCRIPTOR_LEASE ->
                 Optional.empty();
         };
     }

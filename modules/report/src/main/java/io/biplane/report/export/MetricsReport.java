@@ -104,7 +104,7 @@ public final class MetricsReport implements ReportWriter {
                     Lane.Kind.LEASE,
                     "replicas_leaseholders",
                     "Ranges whose lease a node holds.",
-                    "ranges_unavailable",
+                    "biplane_ranges_leaseless",
                     "Ranges whose lease nobody holds.");
             lanes(
                     cluster,
@@ -113,6 +113,7 @@ public final class MetricsReport implements ReportWriter {
                     "Ranges whose Raft leader a node is.",
                     "biplane_ranges_leaderless",
                     "Ranges without a Raft leader.");
+            unavailableRanges(cluster);
             liveNodes(cluster);
         }
 
@@ -224,6 +225,17 @@ public final class MetricsReport implements ReportWriter {
                     gauge(held, heldHelp).add(of, String.valueOf(count), timestamp(at));
                 });
                 gauge(missing, missingHelp).add(of(cluster), String.valueOf(nobody), timestamp(at));
+            }
+        }
+
+        private void unavailableRanges(String cluster) {
+            List<Lane> lanes = lanes(cluster, Lane.Kind.QUORUM);
+            for (long at : seconds()) {
+                long lost = lanes.stream()
+                        .filter(lane -> !valueAt(lane, at).isEmpty())
+                        .count();
+                gauge("ranges_unavailable", "Ranges with fewer live voters than a quorum needs.")
+                        .add(of(cluster), String.valueOf(lost), timestamp(at));
             }
         }
 

@@ -96,7 +96,7 @@ public record Answer(List<String> troubles, List<Outage> outages, List<Explained
             case DESCRIPTOR_LEASE ->
                 now.map(wait -> "schema changes wait for the descriptor lease of " + who
                         + ", since " + seconds(wait.fromNanos()));
-            case CONNECTIONS -> Optional.empty();
+            case CONNECTIONS, QUORUM -> Optional.empty();
             case BACKEND ->
                 now.map(state -> "the load balancer has marked " + who + " as " + since(state));
         };

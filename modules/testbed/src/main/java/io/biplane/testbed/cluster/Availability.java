@@ -5,6 +5,8 @@ import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.network.ActiveRule;
 import io.biplane.kernel.network.Network;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.change.NodeState;
 
 import java.util.Comparator;
@@ -96,6 +98,27 @@ public final class Availability {
             }
         }
         return states;
+    }
+
+    /** Full names of the ranges that have no majority of voters on live nodes. */
+    public static Set<String> withoutQuorum(SimClusters clusters) {
+        Set<String> ranges = new TreeSet<>();
+        for (SimCluster cluster : clusters.all()) {
+            List<NodeId> live = cluster.status().stream()
+                    .filter(NodeStatus::isLive)
+                    .flatMap(status -> cluster.node(status.name()).id().stream())
+                    .toList();
+            for (RangeDescriptor range : cluster.ranges()) {
+                List<NodeId> voters = range.replicas().stream()
+                        .filter(ReplicaDescriptor::isVoter)
+                        .map(ReplicaDescriptor::node)
+                        .toList();
+                if (2 * voters.stream().filter(live::contains).count() <= voters.size()) {
+                    ranges.add(cluster.fullName(range.id().toString()));
+                }
+            }
+        }
+        return ranges;
     }
 
     /** Whether a node has come up, and does not stand still. */

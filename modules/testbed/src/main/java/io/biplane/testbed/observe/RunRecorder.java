@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -59,6 +60,7 @@ public final class RunRecorder implements TraceListener {
 
     private final LeaseLanes leases = new LeaseLanes();
     private final LaneRecorder leaders = new LaneRecorder(Lane.Kind.LEADER);
+    private final LaneRecorder quorums = new LaneRecorder(Lane.Kind.QUORUM);
     private final LaneRecorder nodes = new LaneRecorder(Lane.Kind.NODE);
     private final MachineLanes machines;
     private final DescriptorLeaseLanes descriptors;
@@ -227,6 +229,7 @@ public final class RunRecorder implements TraceListener {
         List<Lane> lanes = new ArrayList<>(nodes.lanes(name -> name, endNanos));
         lanes.addAll(leases.lanes(rangeNames::apply, endNanos));
         lanes.addAll(leaders.lanes(rangeNames::apply, endNanos));
+        lanes.addAll(quorums.lanes(rangeNames::apply, endNanos));
         lanes.addAll(machines.lanes(endNanos));
         lanes.addAll(descriptors.lanes(endNanos));
         return lanes;
@@ -245,6 +248,12 @@ public final class RunRecorder implements TraceListener {
     /** Looks whether who holds a lease may still serve under it; to be called often, since zero. */
     public void lookAtLeases(long atNanos, BiPredicate<RangeId, String> serves) {
         leases.look(atNanos, serves);
+    }
+
+    /** Notes which ranges have no quorum; to be called once a second, since zero. */
+    public void lookAtQuorums(long atNanos, Set<String> lost) {
+        quorums.endAllBut(lost, atNanos);
+        lost.forEach(range -> quorums.begin(range, "LOST", "", atNanos));
     }
 
     /**

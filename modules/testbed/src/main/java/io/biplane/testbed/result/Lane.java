@@ -23,6 +23,11 @@ public record Lane(Kind kind, String subject, List<Segment> segments) {
         /** Leader of a range's Raft group; detail is the term. */
         LEADER,
         /**
+         * A range of which half the voters or more are not live: LOST. Sampled once a second; a
+         * range that always had a quorum has no lane.
+         */
+        QUORUM,
+        /**
          * What a node's process does; the value is STARTING, LIVE, DRAINING, DOWN …; detail is its
          * binary.
          */
