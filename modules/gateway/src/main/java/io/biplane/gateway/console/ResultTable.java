@@ -6,6 +6,7 @@ import io.biplane.sql.session.StatementResult;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Rows as text: columns padded to their widest value, a line under the names. */
 final class ResultTable {
@@ -36,9 +37,9 @@ final class ResultTable {
 
     /** A table whose first row is its heading. Control characters are escaped. */
     static String of(List<List<String>> cells) {
-        List<List<String>> rows = cells.stream()
-                .map(row -> row.stream().map(Visible::line).toList())
-                .toList();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(cells.get(0).stream().map(Visible::line).toList());
+        cells.stream().skip(1).forEach(row -> rows.addAll(lines(row)));
         int[] widths = new int[rows.get(0).size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {
@@ -58,5 +59,19 @@ final class ResultTable {
             }
         }
         return text.toString();
+    }
+
+    /** A row's lines. As in psql, tabs are spaces and a value that continues ends with a plus. */
+    private static List<List<String>> lines(List<String> row) {
+        List<List<String>> values = row.stream()
+                .map(value -> value.replace("\t", "    ").replace("\n", " +\n"))
+                .map(value -> List.of(Visible.lines(value).split("\n", -1)))
+                .toList();
+        int height = values.stream().mapToInt(List::size).max().orElse(1);
+        return IntStream.range(0, height)
+                .mapToObj(line -> values.stream()
+                        .map(value -> line < value.size() ? value.get(line) : "")
+                        .toList())
+                .toList();
     }
 }

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.biplane.gateway.recording.RecordedSession;
-import io.biplane.testbed.live.DemoRequest;
-import io.biplane.testbed.live.Terminal;
+import io.biplane.runner.live.DemoRequest;
+import io.biplane.runner.live.Terminal;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,12 +65,10 @@ class DemoEngineTest {
                 "SELECT e'\\x1b[2J\\r\\n\\u009b' AS \"a\u0007\", 1 AS b",
                 "SELECT e'\\x1b[2J'::INT");
 
-        assertThat(printed.lines().limit(3))
+        assertThat(printed.lines().limit(4))
                 .containsExactly(
-                        "a\\u0007              b",
-                        "----------------------",
-                        "\\u001b[2J\\r\\n\\u009b  1");
-        assertThat(printed.lines().skip(4)).anyMatch(error -> error.contains("\\u001b[2J"));
+                        "a\\u0007        b", "----------------", "\\u001b[2J\\r +  1", "\\u009b");
+        assertThat(printed.lines().skip(5)).anyMatch(error -> error.contains("\\u001b[2J"));
         assertThat(printed.replace("\n", "")).doesNotContainPattern("\\p{Cc}");
     }
 
