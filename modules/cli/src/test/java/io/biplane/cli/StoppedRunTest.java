@@ -128,7 +128,7 @@ public class StoppedRunTest {
         assertThat(told(1, "replay", run, "--until=4s"))
                 .containsPattern("invariant: DurableStaysDurable: .*\nstopped at 1\\.");
         assertThat(told(0, "replay", run, "--until=1s")).doesNotContain("invariant");
-        assertThat(latest().resolve("junit.xml")).content().contains(">scenario.yaml:");
+        assertThat(latest().resolve("junit.xml")).content().contains("\nscenario.yaml:");
         assertThat(told(2, "explain", run, "--at=4s"))
                 .contains("4s lies outside the run, which goes from 0s to 1.");
     }

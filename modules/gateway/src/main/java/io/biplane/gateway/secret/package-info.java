@@ -12,4 +12,7 @@
  *
  * <p>Thread and time: the threads of sockets and prompts; never the simulation's.
  */
+@NullMarked
 package io.biplane.gateway.secret;
+
+import org.jspecify.annotations.NullMarked;

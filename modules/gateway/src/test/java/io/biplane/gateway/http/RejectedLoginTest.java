@@ -3,12 +3,12 @@ package io.biplane.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.gateway.live.Sessions;
+import io.biplane.runner.LiveRun;
+import io.biplane.runner.api.RunObserver;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.testbed.runner.LiveRun;
-import io.biplane.testbed.runner.api.RunObserver;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,6 +1,5 @@
 package io.biplane.report.export;
 
-import io.biplane.checker.history.Visible;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.ReportWriter;

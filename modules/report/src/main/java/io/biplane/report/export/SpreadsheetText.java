@@ -2,9 +2,12 @@ package io.biplane.report.export;
 
 import io.biplane.checker.history.Visible;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.util.regex.Pattern;
 
 /** Text for a cell of a CSV or TSV file. Source: OWASP, "CSV Injection". */
+@NullMarked
 public final class SpreadsheetText {
     /**
      * The signs that start a formula, and their full-width forms. A spreadsheet removes a leading

@@ -1,11 +1,11 @@
 package io.biplane.report.swarm;
 
 import io.biplane.report.export.JsonText;
+import io.biplane.report.export.SpreadsheetText;
 import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
-import io.biplane.report.export.SpreadsheetText;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.biplane.report.sweep;
 
 import io.biplane.report.export.Exported;
+import io.biplane.report.export.SpreadsheetText;
 import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
 import io.biplane.runner.sweep.VariantStatistics;
-import io.biplane.report.export.SpreadsheetText;
 import io.biplane.scenario.expect.Bound;
 
 import java.util.LinkedHashMap;

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.report.export.CsvReport;
 import io.biplane.report.swarm.SwarmFiles;
+import io.biplane.runner.api.RunResult;
+import io.biplane.runner.swarm.Reach;
+import io.biplane.runner.swarm.Swarm;
+import io.biplane.runner.swarm.SwarmRun;
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.SeedRun;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Lineage;
-import io.biplane.testbed.runner.api.RunResult;
-import io.biplane.testbed.runner.swarm.Reach;
-import io.biplane.testbed.runner.swarm.Swarm;
-import io.biplane.testbed.runner.swarm.SwarmRun;
-import io.biplane.testbed.runner.sweep.FailureClass;
-import io.biplane.testbed.runner.sweep.SeedRun;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.Interval;
+import org.jspecify.annotations.NullMarked;
 
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
  *
  * <p>It works on tokens, because a statement that does not parse can hold a real password too.
  */
+@NullMarked
 public final class PasswordLiterals {
     /** Stands for a malformed password. The parser rejects it and quotes it in the error. */
     private static final String MALFORMED = "password_must_be_a_string_in_single_quotes";

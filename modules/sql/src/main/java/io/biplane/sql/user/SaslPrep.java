@@ -2,6 +2,8 @@ package io.biplane.sql.user;
 
 import com.ongres.stringprep.Tables;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.text.Normalizer;
 import java.util.Arrays;
 
@@ -11,6 +13,7 @@ import java.util.Arrays;
  * <p>Sources: RFC 4013 §2; PostgreSQL 15 manual §55.3.1: a password that SASLprep rejects is hashed
  * unchanged. libpq checks the characters before it normalizes them, unlike the RFC.
  */
+@NullMarked
 final class SaslPrep {
     private SaslPrep() {}
 

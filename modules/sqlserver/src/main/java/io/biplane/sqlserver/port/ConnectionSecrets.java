@@ -6,6 +6,8 @@ import io.biplane.sql.types.Bytes;
 import io.biplane.sql.user.ScramExchange;
 import io.biplane.sql.user.ScramVerifier;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The values of one connection that its client must not be able to predict. Everything in a
  * simulation follows from the seed, so they come from outside with the connection.
@@ -15,6 +17,7 @@ import io.biplane.sql.user.ScramVerifier;
  * @param mockSaltKey derives the salts shown for unknown users; the same for all connections to a
  *     cluster, and {@link ScramVerifier#SALT_BYTES} long
  */
+@NullMarked
 public record ConnectionSecrets(int cancelSecret, Bytes nonce, Bytes mockSaltKey) {
     /** All zero, for connections that no real client makes. */
     public static final ConnectionSecrets NONE = new ConnectionSecrets(
