@@ -2,16 +2,21 @@ package io.biplane.gateway.live;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.biplane.sql.user.ScramVerifier;
-
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+
+import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
 
 /** A PostgreSQL client that shows single messages and can log in with SCRAM. */
 final class RawClient implements AutoCloseable {
@@ -97,17 +102,36 @@ final class RawClient implements AutoCloseable {
     }
 
     /** Whether the server accepts the password. */
-    boolean prove(Challenge challenge, String password) throws IOException {
+    boolean prove(Challenge challenge, String password)
+            throws IOException, GeneralSecurityException {
         String last = "c=biws,r=" + challenge.nonce();
         String exchanged = CLIENT_FIRST + ",r=" + challenge.nonce() + ",s=" + challenge.salt()
                 + ",i=" + challenge.iterations() + "," + last;
-        byte[] proof = ScramVerifier.proof(
-                password,
-                Base64.getDecoder().decode(challenge.salt()),
-                challenge.iterations(),
-                exchanged);
+        byte[] proof = proof(challenge, password, exchanged);
         send(message('p', last + ",p=" + Base64.getEncoder().encodeToString(proof)));
         return next().type() == 'R';
+    }
+
+    /** Source: RFC 5802 §3. */
+    private static byte[] proof(Challenge challenge, String password, String exchanged)
+            throws GeneralSecurityException {
+        byte[] salt = Base64.getDecoder().decode(challenge.salt());
+        byte[] salted = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                .generateSecret(
+                        new PBEKeySpec(password.toCharArray(), salt, challenge.iterations(), 256))
+                .getEncoded();
+        byte[] clientKey = hmac(salted, "Client Key");
+        byte[] proof = hmac(MessageDigest.getInstance("SHA-256").digest(clientKey), exchanged);
+        for (int i = 0; i < proof.length; i++) {
+            proof[i] ^= clientKey[i];
+        }
+        return proof;
+    }
+
+    private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(key, "HmacSHA256"));
+        return mac.doFinal(text.getBytes(UTF_8));
     }
 
     @Override

@@ -43,7 +43,7 @@ class SessionSecretsTest {
         }
     }
 
-    private boolean logsIn(String user, String password) throws IOException {
+    private boolean logsIn(String user, String password) throws Exception {
         try (RawClient client = new RawClient(port, user)) {
             return client.prove(client.challenge(), password);
         }
@@ -56,7 +56,7 @@ class SessionSecretsTest {
     }
 
     /** The cancel secret, a nonce, the salt of a user, and the salt shown for an unknown user. */
-    private List<String> secrets(Path recording) throws IOException {
+    private List<String> secrets(Path recording) throws Exception {
         try (LiveSession unused = start(recording);
                 RawClient root = new RawClient(port, "root")) {
             RawClient.Message key = root.untilReady().stream()
