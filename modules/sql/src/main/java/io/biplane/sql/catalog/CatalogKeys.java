@@ -13,6 +13,9 @@ import java.util.List;
  * within one range. Source of the ids: CockroachDB {@code pkg/keys/constants.go}.
  */
 public final class CatalogKeys {
+    /** Our choice: next to the descriptors, so that one scan reads both. */
+    private static final long UNLEASABLE_TABLE_ID = 2;
+
     private static final long DESCRIPTOR_TABLE_ID = 3;
     private static final long ID_SEQUENCE_TABLE_ID = 7;
     private static final long NAMESPACE_TABLE_ID = 30;
@@ -29,6 +32,20 @@ public final class CatalogKeys {
         return KeyEncoding.tableSpan(tenantPrefix, DESCRIPTOR_TABLE_ID);
     }
 
+    /**
+     * The marker of a table whose descriptor no lease covers. Its value is the descriptor's key.
+     */
+    public static Key unleasable(Key tenantPrefix, long tableId) {
+        return KeyEncoding.int8PrimaryKey(tenantPrefix, UNLEASABLE_TABLE_ID, tableId);
+    }
+
+    /** All markers of {@link #unleasable}, followed by all descriptors. */
+    public static Span markersAndDescriptors(Key tenantPrefix) {
+        return new Span(
+                KeyEncoding.tablePrefix(tenantPrefix, UNLEASABLE_TABLE_ID),
+                descriptors(tenantPrefix).end());
+    }
+
     /** The id of the table called {@code name}. */
     public static Key namespace(Key tenantPrefix, String name) {
         return KeyEncoding.primaryKey(
@@ -43,7 +60,7 @@ public final class CatalogKeys {
     /** Everything above: from the tenant's first key to its first user table. */
     public static Span all(Key tenantPrefix) {
         return new Span(
-                KeyEncoding.tablePrefix(tenantPrefix, DESCRIPTOR_TABLE_ID),
+                KeyEncoding.tablePrefix(tenantPrefix, UNLEASABLE_TABLE_ID),
                 KeyEncoding.tablePrefix(tenantPrefix, KeyEncoding.FIRST_USER_TABLE_ID));
     }
 }

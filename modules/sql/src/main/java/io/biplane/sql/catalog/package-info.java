@@ -21,6 +21,11 @@
  * halves: queries use it only while every server keeps it. One that is left half done can always be
  * dropped.
  *
+ * <p>A transaction that drops a table and creates another of its name marks the old one as
+ * unleasable before it commits, and waits for all leases. From its commit on, no server accepts a
+ * write to the old table. If it does not commit, the marker stays until the table is dropped, and
+ * costs each writing transaction one read: another such transaction may depend on it.
+ *
  * <p>Thread and time: immutable values; no clock.
  *
  * <p>Sources: CockroachDB's design of descriptors and namespace ({@code pkg/sql/catalog}).

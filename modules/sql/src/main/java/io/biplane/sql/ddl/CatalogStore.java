@@ -165,6 +165,32 @@ public final class CatalogStore {
     void drop(KvTransaction transaction, long tableId, String name) {
         transaction.put(CatalogKeys.namespace(tenantPrefix, name), bytes(DROPPED));
         transaction.delete(CatalogKeys.descriptor(tenantPrefix, tableId));
+        transaction.delete(CatalogKeys.unleasable(tenantPrefix, tableId));
+    }
+
+    /**
+     * Marks the tables that have these names, until they are dropped. A server that has read the
+     * marker reads the descriptor at each commit that depends on it.
+     *
+     * @return whether any of the names belongs to a table
+     */
+    public Promise<Boolean> markUnleasable(KvTransaction transaction, List<String> names) {
+        List<Key> keys = names.stream()
+                .map(name -> CatalogKeys.namespace(tenantPrefix, name))
+                .toList();
+        return transaction.get(keys).map(values -> {
+            List<Long> ids = values.stream()
+                    .flatMap(Optional::stream)
+                    .map(CatalogStore::number)
+                    .filter(id -> id != DROPPED)
+                    .toList();
+            for (long id : ids) {
+                transaction.put(
+                        CatalogKeys.unleasable(tenantPrefix, id),
+                        CatalogKeys.descriptor(tenantPrefix, id).bytes());
+            }
+            return !ids.isEmpty();
+        });
     }
 
     private static byte[] bytes(long number) {

@@ -22,6 +22,7 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.pgcatalog.SystemCatalog;
 import io.biplane.sql.variable.SessionVariables;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -133,6 +134,34 @@ final class SchemaRunner {
         });
     }
 
+    /**
+     * Precedes a commit that gives these names to new tables. A server with a lease on an old table
+     * of such a name would acknowledge writes to it while other servers show the new one. So the
+     * old tables are marked, and every server has to read that or lose its lease.
+     */
+    Promise<Boolean> endLeasesOn(List<String> names) {
+        return bounds.cancellation()
+                .orCancelled(markUnleasable(names, 0)
+                        .flatMap(any -> any ? controlPlane.awaitLeases() : Promise.ready(true)));
+    }
+
+    private Promise<Boolean> markUnleasable(List<String> names, int number) {
+        KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
+        return commitAfter(server.catalogStore().markUnleasable(kv, names), kv)
+                .recover(error -> mayRetry(number, error)
+                        ? markUnleasable(names, number + 1)
+                        : Promise.failed(error));
+    }
+
+    /** Commits once {@code change} is buffered, or rolls back if that fails. */
+    private <T> Promise<T> commitAfter(Promise<T> change, KvTransaction kv) {
+        return change.recover(error -> {
+                    kv.rollback();
+                    return Promise.failed(error);
+                })
+                .flatMap(value -> commit(kv).map(stored -> value));
+    }
+
     /** Whether {@code table} has no rows now. */
     private Promise<Boolean> isEmpty(TableDescriptor table) {
         return look(kv -> statements().isEmpty(table, kv), this::mayRetry, 0);
@@ -174,13 +203,7 @@ final class SchemaRunner {
     private Promise<Finishing> finish(
             SchemaStatements statements, boolean isWhole, long known, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
-        return statements
-                .finish(isWhole, known, kv)
-                .recover(error -> {
-                    kv.rollback();
-                    return Promise.failed(error);
-                })
-                .flatMap(finish -> commit(kv).map(stored -> finish))
+        return commitAfter(statements.finish(isWhole, known, kv), kv)
                 .recover(error -> mayRetryToFinish(number, error)
                         ? finish(statements, isWhole, known, number + 1)
                         : Promise.failed(error));

@@ -189,10 +189,23 @@ final class StatementRunner {
         }
         boolean hasChangedCatalog = transaction.changedCatalog().isPresent();
         boolean hasReplaced = transaction.hasReplaced();
+        List<String> names = transaction.possiblyReusedNames();
         KvTransaction kv = transaction.open().orElseThrow().kv();
-        Promise<CommitResult> committing = kv.commit();
         transaction.end();
-        Promise<StatementResult> committed = committing.map(result -> {
+        if (names.isEmpty()) {
+            return commit(kv, hasChangedCatalog, hasReplaced, work);
+        }
+        return schema.endLeasesOn(names)
+                .recover(error -> {
+                    kv.rollback();
+                    return Promise.failed(error);
+                })
+                .flatMap(ended -> commit(kv, hasChangedCatalog, hasReplaced, work));
+    }
+
+    private Promise<StatementResult> commit(
+            KvTransaction kv, boolean hasChangedCatalog, boolean hasReplaced, WorkCounters work) {
+        Promise<StatementResult> committed = kv.commit().map(result -> {
             if (hasChangedCatalog || result instanceof CommitResult.GuardFailed) {
                 server.catalogCache().invalidate();
             }

@@ -139,6 +139,17 @@ final class TransactionScope {
         return changed.filter(Changed::hasReplaced).isPresent();
     }
 
+    /**
+     * Names of the tables that the transaction has made, if it may have dropped others for them.
+     */
+    List<String> possiblyReusedNames() {
+        return changed.filter(Changed::hasReplaced).stream()
+                .flatMap(change ->
+                        madeTables.stream().flatMap(id -> change.catalog().table(id).stream()))
+                .map(TableDescriptor::name)
+                .toList();
+    }
+
     void catalogChanged(CatalogSnapshot catalog, boolean isReplacing) {
         changed = Optional.of(new Changed(catalog, isReplacing || hasReplaced()));
     }

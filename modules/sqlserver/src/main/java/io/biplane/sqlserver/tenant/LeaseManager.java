@@ -49,7 +49,7 @@ final class LeaseManager implements DescriptorLeases {
     public Optional<Lease> held() {
         OwnRows rows = state.rows();
         return Optional.ofNullable(rows.instances().get(setup.node()))
-                .flatMap(own -> lease(own, rows.descriptors()));
+                .flatMap(own -> lease(own, rows.leasable()));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.biplane.sqlserver.tenant;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.catalog.CatalogKeys;
@@ -15,6 +16,7 @@ import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.SystemTables;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,16 +27,19 @@ import java.util.TreeMap;
  *
  * @param settings own values by name
  * @param descriptors versions of table descriptors by key
+ * @param leasable those of them that the server's lease covers
  * @param instances the virtual cluster's SQL servers
  */
 record OwnRows(
         SortedMap<String, String> settings,
         SortedMap<Key, Long> descriptors,
+        SortedMap<Key, Long> leasable,
         SortedMap<NodeId, InstanceRecord> instances) {
     private static final int ROWS_MAX = 10_000;
 
     /** Nothing read yet. */
-    static final OwnRows NONE = new OwnRows(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    static final OwnRows NONE =
+            new OwnRows(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     /** The batch that reads them; all lie in one range. */
     static List<KvRequest> requests(TenantId tenant) {
@@ -43,21 +48,32 @@ record OwnRows(
                 ControlRows.settingsRequest(tenant),
                 // One more than there can be, so that the scan is never cut short.
                 new KvRequest.Scan(
-                        CatalogKeys.descriptors(prefix), CatalogStore.TABLES_MAX + 1, false),
+                        CatalogKeys.markersAndDescriptors(prefix),
+                        2 * CatalogStore.TABLES_MAX + 1,
+                        false),
                 new KvRequest.Scan(SystemTables.sqlInstances(tenant), ROWS_MAX, false));
     }
 
     static OwnRows read(TenantId tenant, List<KvResponse> responses) {
+        Span descriptorSpan = CatalogKeys.descriptors(KeyEncoding.tenantPrefix(tenant.value()));
         TreeMap<Key, Long> descriptors = new TreeMap<>();
+        List<Key> unleasable = new ArrayList<>();
         for (KvResponse.Row row : ControlRows.rows(responses.get(1))) {
-            descriptors.put(row.key(), DescriptorCodec.version(row.value()));
+            if (descriptorSpan.contains(row.key())) {
+                descriptors.put(row.key(), DescriptorCodec.version(row.value()));
+            } else {
+                unleasable.add(Key.wrap(row.value()));
+            }
         }
+        TreeMap<Key, Long> leasable = new TreeMap<>(descriptors);
+        unleasable.forEach(leasable::remove);
         TreeMap<NodeId, InstanceRecord> instances = new TreeMap<>();
         for (KvResponse.Row row : ControlRows.rows(responses.get(2))) {
             instances.put(
                     SystemTables.instanceOf(tenant, row.key()), InstanceRecord.decode(row.value()));
         }
-        return new OwnRows(ControlRows.settings(tenant, responses.get(0)), descriptors, instances);
+        return new OwnRows(
+                ControlRows.settings(tenant, responses.get(0)), descriptors, leasable, instances);
     }
 
     /** Whether the catalog has a table that is not among these rows. */

@@ -117,6 +117,54 @@ class DescriptorLeasesTest {
         assertThat(creator.execute("SELECT k FROM t").rows()).hasToString("[[2]]");
     }
 
+    /**
+     * The server on n3 gets stuck before the COMMIT, or at some point during it. Its session
+     * inserts once another client has seen the new table, so the INSERT cannot be ordered before
+     * the DROP.
+     */
+    @ParameterizedTest
+    @CsvSource({"5, 12", "90, 1"})
+    void when_aTransactionReplacesATable_then_anInsertAfterTheNewOneWasSeenIsInIt(
+            long stuckSeconds, int rounds) {
+        TestClient observer = on("n2", "c3");
+        for (int round = 0; round < rounds; round++) {
+            seconds(user, "UPSERT INTO t VALUES (0, 'old')");
+            seconds(changer, "BEGIN", "DROP TABLE t", CREATE);
+            int replies = changer.replies.size();
+            changer.send("COMMIT");
+            test.runFor(round * 0.001);
+            ActiveFault stuck = stall("");
+            test.sim.at(test.sim.nowNanos() + stuckSeconds * 1_000_000_000L, stuck::end);
+            for (int look = 0; !observer.execute("SELECT k FROM t").rows().isEmpty(); look++) {
+                assertThat(look).as("the new table appears").isLessThan(200);
+                test.runFor(0.25);
+            }
+
+            seconds(user, "INSERT INTO t VALUES (2, 'new')");
+
+            test.runUntil(() -> changer.replies.size() > replies, 45);
+            assertThat(changer.replies.get(replies).result().error()).isEmpty();
+            assertThat(observer.execute("SELECT k FROM t").rows())
+                    .as("stuck %d ms after COMMIT was sent", round)
+                    .hasToString("[[2]]");
+            test.runFor(stuckSeconds);
+        }
+    }
+
+    @Test
+    void when_aReplacementTimesOutBeforeItsCommit_then_theOldTableStaysInUse() {
+        ActiveFault stuck = stall("");
+        seconds(changer, "SET statement_timeout = '2s'", "BEGIN", "DROP TABLE t", CREATE);
+
+        assertThat(changer.execute("COMMIT").error().map(SqlError::code)).contains("57014");
+
+        seconds(user, "INSERT INTO t VALUES (1, 'old')");
+        stuck.end();
+        test.runFor(5);
+        seconds(user, "INSERT INTO t VALUES (2, 'old')");
+        assertThat(changer.execute("SELECT k FROM t").rows()).hasToString("[[1], [2]]");
+    }
+
     @Test
     void when_aCreateWaitsForTheDropOfItsName_then_itCanTimeOutAndCreatesNothing() {
         TestClient creator = on("n2", "c3");
