@@ -1,5 +1,7 @@
 package io.biplane.search.process;
 
+import org.jspecify.annotations.NullMarked;
+
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -17,6 +19,7 @@ import java.util.jar.JarFile;
  * @param javaHome the Java installation to run
  * @param flags JVM flags; of two that conflict, the later one applies
  */
+@NullMarked
 public record FreshJvm(Path javaHome, List<String> flags, String classPath) {
     public FreshJvm {
         flags = List.copyOf(flags);
