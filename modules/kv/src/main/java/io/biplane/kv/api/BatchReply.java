@@ -76,6 +76,9 @@ public sealed interface BatchReply {
     /** Keys in more than one range in a batch that writes: not supported yet. */
     record CrossRange(String message) implements BatchReply {}
 
+    /** An admin request cannot be carried out as asked; nothing was changed. */
+    record Rejected(String message) implements BatchReply {}
+
     /** A write may or may not have taken effect (SQLSTATE 40003). */
     record Ambiguous(String reason) implements BatchReply {}
 }

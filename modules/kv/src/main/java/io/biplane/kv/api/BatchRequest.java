@@ -33,6 +33,9 @@ public record BatchRequest(
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("a batch needs a request");
         }
+        if (requests.size() > 1 && requests.stream().anyMatch(KvRequest.Admin.class::isInstance)) {
+            throw new IllegalArgumentException("an admin request must be alone in its batch");
+        }
     }
 
     /** A batch without a deadline. */
@@ -48,9 +51,7 @@ public record BatchRequest(
     /** Whether any request writes. */
     public boolean writes() {
         for (KvRequest request : requests) {
-            if (!(request instanceof KvRequest.Get
-                    || request instanceof KvRequest.Scan
-                    || request instanceof KvRequest.Refresh)) {
+            if (!request.isRead()) {
                 return true;
             }
         }

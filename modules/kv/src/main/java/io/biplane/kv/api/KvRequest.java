@@ -36,13 +36,36 @@ public sealed interface KvRequest {
      */
     record Refresh(Span span, Timestamp since) implements KvRequest {}
 
+    /**
+     * Changes a range rather than its rows. It is the only request of its batch, may be repeated
+     * safely, and is answered by {@link KvResponse.Done} or {@link BatchReply.Rejected}.
+     */
+    sealed interface Admin extends KvRequest {
+        /** A key of the range. */
+        Key key();
+    }
+
+    /**
+     * Starts a range at the key, unless one starts there already.
+     *
+     * @param enforcedUntil see {@link RangeDescriptor#splitEnforcedUntil}; replaces the value of an
+     *     existing split, unless it is zero
+     */
+    record Split(Key key, Timestamp enforcedUntil) implements Admin {}
+
+    /** Stops enforcing the split at the key, which must be the start of a range. */
+    record Unsplit(Key key) implements Admin {}
+
     /** The keys the request touches. */
     default Span span() {
         return KvRequestSpans.of(this);
     }
 
-    /** Whether it changes nothing. */
+    /** Whether it changes no row. */
     default boolean isRead() {
-        return this instanceof Get || this instanceof Scan || this instanceof Refresh;
+        return this instanceof Get
+                || this instanceof Scan
+                || this instanceof Refresh
+                || this instanceof Admin;
     }
 }

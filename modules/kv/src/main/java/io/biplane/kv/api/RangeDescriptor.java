@@ -2,7 +2,9 @@ package io.biplane.kv.api;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 
 import java.util.List;
 
@@ -14,13 +16,17 @@ import java.util.List;
  * @param generation grows with each change of span or replicas; the higher one is right
  * @param replicas in order of replica id
  * @param nextReplicaId the id the next replica gets
+ * @param splitEnforcedUntil until when a user wants a range to start at this one's start key;
+ *     {@link Timestamp#MAX} for ever, zero if no user has asked for it. Source: CockroachDB's
+ *     sticky bit
  */
 public record RangeDescriptor(
         RangeId id,
         Span span,
         long generation,
         List<ReplicaDescriptor> replicas,
-        long nextReplicaId) {
+        long nextReplicaId,
+        Timestamp splitEnforcedUntil) {
     /**
      * Where nodes lack, a range goes on with fewer voters, down to so many. Source:
      * docs/reference/operations.md §3.
@@ -29,6 +35,43 @@ public record RangeDescriptor(
 
     public RangeDescriptor {
         replicas = List.copyOf(replicas);
+    }
+
+    /** A range whose start no user has asked for. */
+    public RangeDescriptor(
+            RangeId id,
+            Span span,
+            long generation,
+            List<ReplicaDescriptor> replicas,
+            long nextReplicaId) {
+        this(id, span, generation, replicas, nextReplicaId, Timestamp.ZERO);
+    }
+
+    /** What remains of this range when it is split at the key. */
+    public RangeDescriptor leftOf(Key key) {
+        return new RangeDescriptor(
+                id,
+                new Span(span.start(), key),
+                generation + 1,
+                replicas,
+                nextReplicaId,
+                splitEnforcedUntil);
+    }
+
+    /** The new range when this one is split at the key. It has the same replicas. */
+    public RangeDescriptor rightOf(Key key, RangeId newId, Timestamp enforcedUntil) {
+        return new RangeDescriptor(
+                newId,
+                new Span(key, span.end()),
+                generation + 1,
+                replicas,
+                nextReplicaId,
+                enforcedUntil);
+    }
+
+    /** The next generation, with another {@link #splitEnforcedUntil}. */
+    public RangeDescriptor enforcedUntil(Timestamp until) {
+        return new RangeDescriptor(id, span, generation + 1, replicas, nextReplicaId, until);
     }
 
     /** Whether the node has a replica. */
@@ -70,6 +113,7 @@ public record RangeDescriptor(
                         && nextReplicaId == range.nextReplicaId
                         && id.equals(range.id)
                         && span.equals(range.span)
+                        && splitEnforcedUntil.equals(range.splitEnforcedUntil)
                         && replicas.equals(range.replicas);
     }
 

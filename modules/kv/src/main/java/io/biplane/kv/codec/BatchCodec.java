@@ -24,6 +24,8 @@ public final class BatchCodec {
     private static final int PUT_IF_ABSENT = 5;
     private static final int CONDITIONAL_PUT = 6;
     private static final int REFRESH = 7;
+    private static final int SPLIT = 8;
+    private static final int UNSPLIT = 9;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -69,6 +71,10 @@ public final class BatchCodec {
         } else if (request instanceof KvRequest.Refresh refresh) {
             write(out.u8(REFRESH), refresh.span());
             out.timestamp(refresh.since());
+        } else if (request instanceof KvRequest.Split split) {
+            out.u8(SPLIT).varKey(split.key()).timestamp(split.enforcedUntil());
+        } else if (request instanceof KvRequest.Unsplit unsplit) {
+            out.u8(UNSPLIT).varKey(unsplit.key());
         } else {
             throw InvariantViolation.noCase(request);
         }
@@ -106,6 +112,8 @@ public final class BatchCodec {
             case CONDITIONAL_PUT ->
                 new KvRequest.ConditionalPut(in.varKey(), in.varBytes(), in.varBytes());
             case REFRESH -> new KvRequest.Refresh(readSpan(in), in.timestamp());
+            case SPLIT -> new KvRequest.Split(in.varKey(), in.timestamp());
+            case UNSPLIT -> new KvRequest.Unsplit(in.varKey());
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no request of kind " + kind);
         };

@@ -8,6 +8,7 @@ import io.biplane.base.codec.RecordWriter;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
@@ -43,6 +44,11 @@ public final class RangeCodec {
                     .i64(replica.replicaId())
                     .u8(replica.type().ordinal());
         }
+        boolean isEnforced = !descriptor.splitEnforcedUntil().isZero();
+        out.bool(isEnforced);
+        if (isEnforced) {
+            out.timestamp(descriptor.splitEnforcedUntil());
+        }
     }
 
     public static RangeDescriptor readDescriptor(ByteReader in) {
@@ -55,7 +61,13 @@ public final class RangeCodec {
         for (int i = 0; i < count; i++) {
             replicas.add(new ReplicaDescriptor(new NodeId(in.i32()), in.i64(), in.constant(TYPES)));
         }
-        return new RangeDescriptor(id, span, generation, replicas, nextReplicaId);
+        return new RangeDescriptor(
+                id,
+                span,
+                generation,
+                replicas,
+                nextReplicaId,
+                in.bool() ? in.timestamp() : Timestamp.ZERO);
     }
 
     /** A descriptor as a record; see {@link RecordFormat} for the form. */
@@ -70,7 +82,7 @@ public final class RangeCodec {
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             out.number(replica.node().value()).number(replica.replicaId()).constant(replica.type());
         }
-        return out.toBytes();
+        return out.timestamp(descriptor.splitEnforcedUntil()).toBytes();
     }
 
     /** Reads a record that is no newer than {@code newest}. */
@@ -86,7 +98,7 @@ public final class RangeCodec {
             replicas.add(new ReplicaDescriptor(
                     new NodeId(in.number32()), in.number(), in.constant(TYPES)));
         }
-        return new RangeDescriptor(id, span, generation, replicas, nextReplicaId);
+        return new RangeDescriptor(id, span, generation, replicas, nextReplicaId, in.timestamp());
     }
 
     public static void write(ByteWriter out, Lease lease) {

@@ -30,6 +30,7 @@ public final class ReplyCodec {
     private static final int AMBIGUOUS = 11;
     private static final int DEADLINE_EXCEEDED = 12;
     private static final int BEFORE_GC_THRESHOLD = 13;
+    private static final int REJECTED = 14;
 
     private static final int VALUE = 1;
     private static final int ROWS = 2;
@@ -82,6 +83,8 @@ public final class ReplyCodec {
             out.u8(CLOCK_UNTRUSTED).text(refusal.message());
         } else if (reply instanceof BatchReply.CrossRange refusal) {
             out.u8(CROSS_RANGE).text(refusal.message());
+        } else if (reply instanceof BatchReply.Rejected refusal) {
+            out.u8(REJECTED).text(refusal.message());
         } else if (reply instanceof BatchReply.Ambiguous doubt) {
             out.u8(AMBIGUOUS).text(doubt.reason());
         } else {
@@ -139,6 +142,7 @@ public final class ReplyCodec {
             case UNAVAILABLE -> new BatchReply.Unavailable(in.text());
             case CLOCK_UNTRUSTED -> new BatchReply.ClockUntrusted(in.text());
             case CROSS_RANGE -> new BatchReply.CrossRange(in.text());
+            case REJECTED -> new BatchReply.Rejected(in.text());
             case AMBIGUOUS -> new BatchReply.Ambiguous(in.text());
             default -> throw new CorruptDataException(Reason.MALFORMED, "no reply of kind " + kind);
         };

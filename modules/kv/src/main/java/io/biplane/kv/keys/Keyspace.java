@@ -41,6 +41,9 @@ public final class Keyspace {
     /** All virtual clusters but the system one. */
     public static final Span TENANTS = new Span(TENANTS_START, Key.MAX);
 
+    /** Holds the highest range id in use. */
+    public static final Key LAST_RANGE_ID = systemLocal("range-idgen");
+
     /** Everything. */
     public static final Span ALL = new Span(Key.MIN, Key.MAX);
 

@@ -4,9 +4,35 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 
+import java.util.Arrays;
+import java.util.OptionalInt;
+
 /** A virtual cluster's part of the keyspace. */
 public final class TenantKeys {
+    /** Lower table ids belong to system tables and the catalog. Source: CockroachDB's first id. */
+    public static final long FIRST_USER_TABLE_ID = 104;
+
     private TenantKeys() {}
+
+    /**
+     * Whether a range may start at the key: at a virtual cluster's prefix, or among user tables.
+     * System tables and a catalog stay in one range each, so that writes to them are atomic.
+     */
+    public static boolean isSplittable(Key key) {
+        if (key.compareTo(Keyspace.TENANTS_START) < 0) {
+            return key.compareTo(table(TenantId.SYSTEM, FIRST_USER_TABLE_ID)) >= 0;
+        }
+        if (!key.startsWith(Keyspace.TENANTS_START)) {
+            return false;
+        }
+        OptionalInt length = OrderedNumbers.lengthAt(key.bytes(), 1);
+        if (length.isEmpty()) {
+            return false;
+        }
+        Key prefix = Key.wrap(Arrays.copyOf(key.bytes(), 1 + length.getAsInt()));
+        return key.equals(prefix)
+                || key.compareTo(OrderedNumbers.append(prefix, FIRST_USER_TABLE_ID)) >= 0;
+    }
 
     /**
      * What all keys of the tenant begin with: empty for the system tenant, else {@code /Tenant/N}.

@@ -115,6 +115,12 @@ final class PartialBatchSender {
         beginRound(partial, nowNanos);
     }
 
+    /** Sends a partial batch that was answered once more, after a pause that grows each time. */
+    void repeat(PartialBatch partial, long nowNanos) {
+        partials.put(partial.id, partial);
+        pause(partial, nowNanos);
+    }
+
     /** Keys whose range should be looked up anew, since the last call. */
     List<Key> doubtful() {
         List<Key> drained = List.copyOf(doubtful);
@@ -239,7 +245,9 @@ final class PartialBatchSender {
             return Optional.empty();
         }
         if (reply instanceof BatchReply.RangeKeyMismatch mismatch) {
-            return inTime ? onMismatch(partial, mismatch, nowNanos) : Optional.empty();
+            return inTime
+                    ? onMismatch(partial, mismatch, answer.leaseholder(), nowNanos)
+                    : Optional.empty();
         }
         if (reply instanceof BatchReply.Ambiguous) {
             // The leaseholder cannot tell; the next one can, by the batch's id.
@@ -328,9 +336,14 @@ final class PartialBatchSender {
     }
 
     private Optional<Result> onMismatch(
-            PartialBatch partial, BatchReply.RangeKeyMismatch mismatch, long nowNanos) {
-        if (mismatch.known().isEmpty()) {
-            askNext(partial, nowNanos); // that node has no replica; another may
+            PartialBatch partial,
+            BatchReply.RangeKeyMismatch mismatch,
+            Optional<NodeId> holder,
+            long nowNanos) {
+        long generation = partial.range().generation();
+        if (mismatch.known().stream().allMatch(known -> known.generation() < generation)) {
+            // That node has no replica, or has not applied the split that creates it.
+            askNext(partial, nowNanos);
             return Optional.empty();
         }
         if (partial.purpose instanceof PartialBatch.Purpose.Lookup) {
@@ -339,7 +352,11 @@ final class PartialBatchSender {
             return Optional.empty();
         }
         cache.evict(partial.range());
-        mismatch.known().forEach(cache::learn);
+        for (RangeDescriptor known : mismatch.known()) {
+            if (cache.learn(known) && holder.isPresent()) {
+                cache.learnLeaseholder(known, holder); // a new range starts on the same leaseholder
+            }
+        }
         end(partial);
         return Optional.of(new Misrouted(partial));
     }

@@ -370,11 +370,17 @@ final class RouterCore {
     }
 
     private void onLookup(Key key, PartialBatchSender.Result result, long nowNanos) {
-        List<Long> waiting = awaiting.remove(key);
+        List<Long> waiting = awaiting.get(key);
         if (waiting == null) {
             return;
         }
         Optional<BatchReply> failure = learn(key, result);
+        if (failure.isEmpty() && cache.find(key).isEmpty() && !waiting.isEmpty()) {
+            // The addressing records lag a split; its leaseholder is writing them.
+            partials.repeat(result.partial(), nowNanos);
+            return;
+        }
+        awaiting.remove(key);
         for (long sendId : waiting) {
             if (locator.isOpen(sendId)) {
                 if (failure.isPresent()) {
@@ -404,9 +410,7 @@ final class RouterCore {
         for (KvResponse.Row row : ((KvResponse.Rows) ok.responses().get(0)).rows()) {
             cache.learn(RangeCodec.descriptor(row.value(), setup.nodes().newestFormat()));
         }
-        return cache.find(key).isPresent()
-                ? Optional.empty()
-                : Optional.of(new BatchReply.Unavailable("no range is known that holds " + key));
+        return Optional.empty();
     }
 
     /**

@@ -12,7 +12,7 @@ public enum ApplyOutcome {
     STALE_INDEX,
     /**
      * A lease that does not follow the one in force, or a descriptor that does not follow its
-     * predecessor.
+     * predecessor, or a write to keys that were split off.
      */
     REFUSED
 }

@@ -1,7 +1,9 @@
 package io.biplane.kvserver.apply;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kvserver.command.AppliedState;
@@ -13,6 +15,7 @@ import io.biplane.raft.log.EntrySlice;
 import io.biplane.raft.membership.MembershipChange;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.WriteBatch;
+import io.biplane.storage.engine.WriteOperation;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +31,7 @@ import java.util.function.IntSupplier;
  */
 public final class RangeMachine {
     private final Engine engine;
+    private final NodeId self;
     /** The form in which records are written now. */
     private final IntSupplier format;
 
@@ -35,7 +39,12 @@ public final class RangeMachine {
     private RangeState state;
 
     private RangeMachine(
-            Engine engine, IntSupplier format, RangeState state, boolean checksLeaseSequence) {
+            Engine engine,
+            NodeId self,
+            IntSupplier format,
+            RangeState state,
+            boolean checksLeaseSequence) {
+        this.self = self;
         this.engine = engine;
         this.format = format;
         this.state = state;
@@ -50,8 +59,12 @@ public final class RangeMachine {
      *     old lease take effect
      */
     public static RangeMachine at(
-            RangeState state, Engine engine, IntSupplier format, boolean checksLeaseSequence) {
-        return new RangeMachine(engine, format, state, checksLeaseSequence);
+            RangeState state,
+            Engine engine,
+            NodeId self,
+            IntSupplier format,
+            boolean checksLeaseSequence) {
+        return new RangeMachine(engine, self, format, state, checksLeaseSequence);
     }
 
     public RangeState state() {
@@ -68,7 +81,7 @@ public final class RangeMachine {
     }
 
     /**
-     * Applies consecutive entries in one engine batch.
+     * Applies consecutive entries in one engine batch; a split starts a new batch.
      *
      * @return what became of each, in order
      * @throws io.biplane.storage.engine.StoreFullException when the disk has no room; nothing was
@@ -77,7 +90,6 @@ public final class RangeMachine {
     public List<AppliedEntry> apply(EntrySlice entries) {
         WriteBatch.Builder batch = WriteBatch.builder();
         List<AppliedEntry> results = new ArrayList<>(entries.size());
-        RangeState before = state;
         RangeState after = state;
         for (Entry entry : entries) {
             Invariant.check(
@@ -86,16 +98,26 @@ public final class RangeMachine {
             Optional<ReplicatedCommand> command = commandOf(entry);
             ApplyOutcome outcome = command.map(judge(after)).orElse(ApplyOutcome.NOTHING);
             if (outcome == ApplyOutcome.EFFECTIVE) {
+                if (command.get().trigger() instanceof Trigger.Split split) {
+                    // The new range copies from the engine, which must hold all earlier entries.
+                    commit(after, batch);
+                    batch = WriteBatch.builder();
+                    RightHalf.write(engine, self, split, format.getAsInt(), batch);
+                }
                 batch.append(command.get().batch());
             }
             after = next(after, entry, command, outcome);
             results.add(
                     new AppliedEntry(entry, command, outcome, after.applied().digest()));
         }
-        store(before, after, batch);
+        commit(after, batch);
+        return results;
+    }
+
+    private void commit(RangeState after, WriteBatch.Builder batch) {
+        store(state, after, batch);
         engine.apply(batch.build());
         state = after;
-        return results;
     }
 
     private void store(RangeState before, RangeState after, WriteBatch.Builder batch) {
@@ -144,9 +166,23 @@ public final class RangeMachine {
                 return ApplyOutcome.STALE_INDEX;
             }
             return command.trigger().isAllowed(at.metadata(), command.id().node())
+                            && isWithin(command.batch(), at.descriptor().span())
                     ? ApplyOutcome.EFFECTIVE
                     : ApplyOutcome.REFUSED;
         };
+    }
+
+    /** False for a command that was evaluated before a split and reaches the log after it. */
+    private static boolean isWithin(WriteBatch batch, Span span) {
+        for (WriteOperation operation : batch.operations()) {
+            if (operation instanceof WriteOperation.Put put
+                            && !span.contains(put.version().key())
+                    || operation instanceof WriteOperation.CollectGarbage garbage
+                            && !span.contains(garbage.span())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static RangeState next(

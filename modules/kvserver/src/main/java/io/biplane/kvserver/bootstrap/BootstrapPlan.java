@@ -1,5 +1,6 @@
 package io.biplane.kvserver.bootstrap;
 
+import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
@@ -136,6 +137,9 @@ public record BootstrapPlan(List<RangeSeed> seeds) {
         /** The plan, with the meta records that address its ranges. */
         public BootstrapPlan build() {
             List<RangeDescriptor> descriptors = descriptors();
+            rows.put(
+                    Keyspace.LAST_RANGE_ID,
+                    new ByteWriter(8).i64(descriptors.size()).toBytes());
             for (RangeDescriptor descriptor : descriptors) {
                 // Every binary reads this form, whatever version the cluster begins at.
                 rows.put(

@@ -8,6 +8,7 @@ import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.settings.kv.ClockText;
 
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Locale;
 
@@ -114,6 +115,19 @@ public sealed interface KvServerChange extends StateChange {
         @Override
         public List<Field> fields() {
             return Field.listOf("range", range, "term", term);
+        }
+    }
+
+    /** A range was split at a key, where the new range starts. */
+    record RangeSplit(RangeId range, RangeId right, String at) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "range.split";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("range", range, "right", right, "at", at);
         }
     }
 

@@ -5,6 +5,7 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.storage.engine.Engine;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -57,6 +58,13 @@ public final class RangeRecords {
      */
     public static Key tombstone(RangeId range) {
         return Key.wrap(new ByteWriter(9).u8('t').i64(range.value()).toBytes());
+    }
+
+    /** The value of a range's {@link #tombstone}; 0 if there is none. */
+    public static long settledBelow(Engine engine, RangeId range) {
+        return engine.local(tombstone(range))
+                .map(bytes -> new ByteReader(bytes).i64())
+                .orElse(0L);
     }
 
     /**

@@ -54,6 +54,12 @@ public sealed interface Trigger {
             case None.TAG -> None.INSTANCE;
             case NewLease.TAG -> new NewLease(RangeCodec.readLease(in));
             case NewDescriptor.TAG -> new NewDescriptor(RangeCodec.readDescriptor(in));
+            case Split.TAG ->
+                new Split(
+                        RangeCodec.readDescriptor(in),
+                        RangeCodec.readDescriptor(in),
+                        RangeCodec.readLease(in));
+            case EnforceSplit.TAG -> new EnforceSplit(RangeCodec.readDescriptor(in));
             default ->
                 throw new CorruptDataException(
                         CorruptDataException.Reason.MALFORMED, "no trigger of kind " + kind);
@@ -156,6 +162,65 @@ public sealed interface Trigger {
             return isNext
                     && (at.lease().isEmpty()
                             || descriptor.hasVoterOn(at.lease().get().holder()));
+        }
+
+        @Override
+        public Metadata apply(Metadata at) {
+            return new Metadata(descriptor, at.lease());
+        }
+
+        @Override
+        public long fold(long hash) {
+            return Hashes.fold(hash, descriptor.generation());
+        }
+
+        @Override
+        public void write(ByteWriter out) {
+            out.u8(TAG);
+            RangeCodec.write(out, descriptor);
+        }
+    }
+
+    /**
+     * The range gives the end of its span to a new range with the same replicas.
+     *
+     * @param rightLease the new range's first lease: an expiration lease for the proposer, because
+     *     the new Raft group has no leader yet. It starts above all reads served so far
+     */
+    record Split(RangeDescriptor left, RangeDescriptor right, Lease rightLease) implements Trigger {
+        private static final int TAG = 3;
+
+        @Override
+        public boolean isAllowed(Metadata at, int proposer) {
+            return left.generation() == at.descriptor().generation() + 1;
+        }
+
+        @Override
+        public Metadata apply(Metadata at) {
+            return new Metadata(left, at.lease());
+        }
+
+        @Override
+        public long fold(long hash) {
+            return Hashes.fold(Hashes.fold(hash, left.generation()), right.id().value());
+        }
+
+        @Override
+        public void write(ByteWriter out) {
+            out.u8(TAG);
+            RangeCodec.write(out, left);
+            RangeCodec.write(out, right);
+            RangeCodec.write(out, rightLease);
+        }
+    }
+
+    /** A descriptor that differs only in how long the split at its start is enforced. */
+    record EnforceSplit(RangeDescriptor descriptor) implements Trigger {
+        private static final int TAG = 4;
+
+        @Override
+        public boolean isAllowed(Metadata at, int proposer) {
+            return descriptor.generation() == at.descriptor().generation() + 1;
         }
 
         @Override

@@ -17,6 +17,7 @@ import io.biplane.storage.engine.WriteBatch;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -60,6 +61,21 @@ public final class ReplayRecords {
     public static Span span(RangeId range) {
         Key prefix = RangeRecords.all(range).start().append((byte) 'x');
         return new Span(prefix, prefix.prefixEnd());
+    }
+
+    /**
+     * Copies a range's records to the range that is split off it. A record does not name the keys
+     * of its batch, so both halves keep all.
+     */
+    public static void copy(Engine engine, RangeId from, RangeId to, WriteBatch.Builder batch) {
+        Span source = span(from);
+        Key target = span(to).start();
+        for (LocalRecord record : engine.locals(source)) {
+            byte[] key = record.key().bytes();
+            batch.putLocal(
+                    target.append(Arrays.copyOfRange(key, source.start().length(), key.length)),
+                    record.value());
+        }
     }
 
     /** Builds the list of what to drop; called when this replica's lease begins. */

@@ -4,12 +4,15 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
@@ -22,6 +25,7 @@ import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,6 +52,11 @@ public final class SimulationInvariants implements ReplicaObserver {
 
     /** Nodes whose disks may forget. */
     private final TreeSet<NodeId> distrusted = new TreeSet<>();
+
+    private final TreeMap<NodeId, DisjointReplicas> stores = new TreeMap<>();
+
+    /** The ranges that splits have created, by start key. */
+    private final TreeMap<Key, RangeId> rightHalves = new TreeMap<>();
 
     private final SupportIsKept support = new SupportIsKept();
 
@@ -263,6 +272,15 @@ public final class SimulationInvariants implements ReplicaObserver {
             watch.sees(change.descriptor());
             watch.reconfigured.add(command.leaseSequence());
         }
+        if (command.trigger() instanceof Trigger.EnforceSplit change) {
+            watch.sees(change.descriptor());
+        }
+        if (command.trigger() instanceof Trigger.Split split
+                && !split.right()
+                        .id()
+                        .equals(rightHalves.get(split.right().span().start()))) {
+            onFirstApplied(split, watch, entry.entry().index());
+        }
         if (command.trigger() instanceof Trigger.NewLease change) {
             watch.sequences.put(node, change.lease().sequence());
             boolean isHandedOver =
@@ -290,6 +308,55 @@ public final class SimulationInvariants implements ReplicaObserver {
             }
             checkAlone(range, watch, lease.holder(), " may serve ", lease.sequence());
         }
+    }
+
+    /** The halves tile the range's span, and the new range inherits what was served of its keys. */
+    private void onFirstApplied(Trigger.Split split, RangeWatch left, long index) {
+        checkCount++;
+        RangeDescriptor before = left.descriptor.orElseThrow();
+        RangeWatch right = watch(split.right().id());
+        Key at = split.right().span().start();
+        if (right.descriptor.isPresent()
+                || !split.left().span().equals(new Span(before.span().start(), at))
+                || !split.right().span().end().equals(before.span().end())) {
+            throw new InvariantViolation("descriptors do not tile the keyspace after " + before.id()
+                    + " is split into " + split.right().id() + " at " + KeyPrinter.print(at));
+        }
+        rightHalves.put(at, split.right().id());
+        left.sees(split.left());
+        right.sees(split.right());
+        // Like an acknowledged write: a replica that has not applied the split must not serve.
+        left.acknowledgedIndex = Math.max(left.acknowledgedIndex, index);
+        right.servedAt = left.servedAt;
+        right.servedBeyondLimit = left.servedBeyondLimit;
+        right.begunSequence = split.rightLease().sequence();
+        right.begunBeyondLimit =
+                !clocks.keepLimit() || clocks.isBeyond(split.rightLease().start());
+    }
+
+    /** The ranges that splits have created, as they are now, in key order. */
+    public List<RangeDescriptor> rightHalves() {
+        return rightHalves.values().stream()
+                .map(range -> watch(range).descriptor.orElseThrow())
+                .toList();
+    }
+
+    @Override
+    public void storeStarted(NodeId node) {
+        stores.remove(node);
+    }
+
+    @Override
+    public void holds(NodeId node, RangeDescriptor range) {
+        stores.computeIfAbsent(node, DisjointReplicas::new).holds(range);
+        if (range.generation() == 1) {
+            watch(range.id()).sees(range);
+        }
+    }
+
+    @Override
+    public void released(NodeId node, RangeId range) {
+        stores.computeIfAbsent(node, DisjointReplicas::new).release(range);
     }
 
     @Override

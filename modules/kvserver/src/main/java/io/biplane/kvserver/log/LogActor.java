@@ -55,6 +55,12 @@ public final class LogActor extends EventSourcedBehavior<LogActor.Command, LogEv
         }
     }
 
+    /** Asks for {@link Recovered} again, after all earlier writes. */
+    @TraceName("raft-log.reread")
+    public enum Reread implements Command {
+        INSTANCE
+    }
+
     /** What the replica hears. */
     public sealed interface Reply {}
 
@@ -103,6 +109,11 @@ public final class LogActor extends EventSourcedBehavior<LogActor.Command, LogEv
     public CommandHandler<Command, LogEvent, LogState> commandHandler() {
         return newCommandHandlerBuilder()
                 .forAnyState()
+                .onCommand(
+                        Reread.class,
+                        (state, reread) -> Effect()
+                                .none()
+                                .thenRun(() -> replica.tell(new Recovered(state.contents()))))
                 .onCommand(Write.class, (state, write) -> {
                     Written written = new Written(write.writeId());
                     return write.events().size() == 1

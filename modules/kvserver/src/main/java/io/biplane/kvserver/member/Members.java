@@ -184,6 +184,11 @@ public final class Members {
     private static RangeDescriptor next(
             RangeDescriptor before, List<ReplicaDescriptor> replicas, long nextReplicaId) {
         return new RangeDescriptor(
-                before.id(), before.span(), before.generation() + 1, replicas, nextReplicaId);
+                before.id(),
+                before.span(),
+                before.generation() + 1,
+                replicas,
+                nextReplicaId,
+                before.splitEnforcedUntil());
     }
 }

@@ -167,6 +167,13 @@ public final class Proposals {
                 .forEach(Waiter::onUnknown);
     }
 
+    /** A trigger has used up a generation: a change of members that wanted it can never apply. */
+    public void onGeneration(long generation) {
+        take(command -> command.trigger() instanceof Trigger.NewDescriptor change
+                        && change.descriptor().generation() <= generation)
+                .forEach(over -> over.onNoEffect(ApplyOutcome.REFUSED));
+    }
+
     /** A holder that has given its lease up cannot hand it over a second time. */
     private static boolean beginsLeaseAfter(ReplicatedCommand command, long leaseSequence) {
         return command.trigger() instanceof Trigger.NewLease next

@@ -3,6 +3,7 @@ package io.biplane.kvserver.replica;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
@@ -50,6 +51,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     private final RaftDriver group;
     private final Leasing leasing;
     private final Proposer proposer;
+    private final RangeSplitter splitter;
     private final Requests requests;
     private final ReplicationLag lag;
     private final LeaseMoves leaseMoves;
@@ -78,7 +80,11 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         this.inheritedIndex = startUp.start().core().lastIndex();
         this.leasing = new Leasing(context, group, startUp);
         this.proposer = new Proposer(context, group);
-        this.requests = new Requests(context, group, leasing, this, later.read());
+        this.splitter = new RangeSplitter(
+                context,
+                group,
+                (trigger, waiter) -> proposer.propose(WriteBatch.EMPTY, trigger, waiter));
+        this.requests = new Requests(context, group, leasing, splitter, this, later.read());
         this.lag = new ReplicationLag(group.core(), context.nowNanos());
         this.leaseMoves = new LeaseMoves(context, group, leasing, lag, this::proposeLease);
         this.changer = new MemberChanger(context, group, lag, new ChangeHost(), later.lookAgain());
@@ -90,10 +96,11 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     static ActiveReplica start(
             ReplicaContext context,
             ReplicaId id,
+            ReplicaOrigin origin,
             LogContents log,
             ActorRef<LogActor.Command> logActor,
             Later later) {
-        StartUp startUp = StartUp.of(context, id, log);
+        StartUp startUp = StartUp.of(context, id, origin, log);
         ActiveReplica replica = new ActiveReplica(context, startUp, logActor, later);
         context.observer()
                 .started(
@@ -101,6 +108,15 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
                         context.self(),
                         replica.reporter.probe(replica::servesUnderSequence));
         replica.group.state().ifPresent(state -> replica.reporter.available(state.descriptor()));
+        if (origin == ReplicaOrigin.PLANNED_LEASEHOLDER) {
+            replica.core().setPriority(Priority.PREFERRED, context.nowNanos());
+            replica.core().campaign(context.nowNanos());
+        } else if (origin == ReplicaOrigin.SPLIT_LEASEHOLDER) {
+            Lease first = replica.leasing.lease().orElseThrow();
+            replica.leaseMoves.onNewLease(first, true);
+            replica.requests.leaseStarted(first);
+            replica.core().campaign(context.nowNanos());
+        }
         return replica;
     }
 
@@ -154,6 +170,10 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             if (!isRelease && group.answerCheck(from, message.from().value())) {
                 continue;
             }
+            if (message instanceof RaftMessage.InstallSnapshot install
+                    && !group.hasRoomFor(install)) {
+                continue; // the leader sends it again
+            }
             group.learn(message.from(), from);
             if (RaftDriver.asksForVote(message) && isLeaderUseless()) {
                 core().forgetLeader();
@@ -184,11 +204,6 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
 
     void append(ReplicatedCommand command) {
         core().propose(command, context.nowNanos());
-    }
-
-    void campaign() {
-        core().setPriority(Priority.PREFERRED, context.nowNanos());
-        core().campaign(context.nowNanos());
     }
 
     void tick() {
@@ -279,6 +294,20 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             leave(replicaId);
             goAway();
         }
+    }
+
+    void onRangeId(RangeId id) {
+        splitter.onRangeId(id);
+        requests.resume();
+    }
+
+    void onRightHalfStarted() {
+        splitter.onRightHalfStarted();
+        requests.resume();
+    }
+
+    void onAddressed(long generation) {
+        splitter.onAddressed(generation);
     }
 
     void onWritten(long number) {
@@ -398,6 +427,13 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             onLease(change.lease(), isNews);
         } else if (trigger instanceof Trigger.NewDescriptor change) {
             onDescriptor(change.descriptor(), isNews);
+        } else if (trigger instanceof Trigger.Split split) {
+            splitter.onApplied(split, applied.command().orElseThrow().id());
+            reporter.available(split.left());
+            proposer.onGeneration(split.left().generation());
+        } else if (trigger instanceof Trigger.EnforceSplit change) {
+            reporter.available(change.descriptor());
+            proposer.onGeneration(change.descriptor().generation());
         }
     }
 
@@ -435,6 +471,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             leftBelow = Optional.of(nextReplicaId);
             proposer.abandon(); // latches that this releases let nobody in any more
             requests.refuseAll();
+            splitter.onAddressed(Long.MAX_VALUE);
             group.cancelSnapshots();
         }
     }

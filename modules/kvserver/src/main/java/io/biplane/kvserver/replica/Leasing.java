@@ -57,10 +57,8 @@ final class Leasing {
         this.group = group;
         this.support = startUp.support();
         this.loggedSequence = startUp.loggedLeaseSequence();
-        this.restartedAt = context.node().ids().incarnation() > 1
-                        && startUp.start().machine().isPresent()
-                ? context.node().views().clock().peek()
-                : Timestamp.ZERO;
+        this.restartedAt =
+                startUp.mayHaveRunBefore() ? context.node().views().clock().peek() : Timestamp.ZERO;
         boolean keeps =
                 context.node().settings().plantedBug() == PlantedKvBug.KEEP_LEASE_OVER_RESTART;
         this.givenUpSequence = keeps ? 0 : givenUpSequence;

@@ -82,6 +82,10 @@ final class Proposer {
         proposals.onLease(sequence);
     }
 
+    void onGeneration(long generation) {
+        proposals.onGeneration(generation);
+    }
+
     /** Submits the command that was to be overtaken, if it has waited until {@code nowNanos}. */
     private void release(long nowNanos) {
         Optional<Held> due = overtaken.filter(held -> held.untilNanos() <= nowNanos);

@@ -5,7 +5,10 @@ import akka.actor.typed.ActorRef;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.Invariant;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.kernel.host.Disk;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
@@ -244,6 +247,9 @@ final class RaftDriver {
         if (writing.isEmpty() && core.hasWrite()) {
             write(core.takeWrite());
         }
+        if (machine.isEmpty() && !core.hasWrite()) {
+            context.node().spans().cancelReservation(context.range());
+        }
     }
 
     private void carryOut(Ready ready, long nowNanos) {
@@ -345,6 +351,14 @@ final class RaftDriver {
         for (AppliedEntry entry : applied) {
             if (entry.entry().payload() instanceof MembershipChange) {
                 changeMembers(entry, nowNanos);
+            } else if (entry.outcome() == ApplyOutcome.EFFECTIVE
+                    && entry.command().orElseThrow().trigger() instanceof Trigger.Split split) {
+                own(split.left());
+                if (context.engine()
+                        .local(RangeRecords.applied(split.right().id()))
+                        .isPresent()) {
+                    own(split.right());
+                }
             }
         }
         long last = entries.lastIndex();
@@ -354,6 +368,11 @@ final class RaftDriver {
             context.observer().applied(context.range(), context.self(), entry);
         }
         listener.onApplied(applied);
+    }
+
+    private void own(RangeDescriptor range) {
+        context.node().spans().hold(range);
+        context.observer().holds(context.self(), range);
     }
 
     private void changeMembers(AppliedEntry applied, long nowNanos) {
@@ -380,6 +399,22 @@ final class RaftDriver {
     }
 
     // ---- snapshots
+
+    /**
+     * Reserves the keys of a snapshot; false if another replica of this store owns some of them.
+     */
+    boolean hasRoomFor(RaftMessage.InstallSnapshot install) {
+        if (machine.isPresent()) {
+            return true; // spans only shrink
+        }
+        SnapshotData data = (SnapshotData) install.snapshot().data();
+        Optional<RangeId> blocker = context.node().spans().reserve(data.state().descriptor());
+        blocker.ifPresent(range -> context.node()
+                .ports()
+                .store()
+                .tell(new ReplicaNotice.SnapshotBlocked(context.range(), range)));
+        return blocker.isEmpty();
+    }
 
     private void sendSnapshot(ReplicaId follower, long nowNanos) {
         RangeState state = machine.orElseThrow().state();
@@ -456,14 +491,21 @@ final class RaftDriver {
         machine.ifPresent(rows -> Invariant.check(
                 rows.state().applied().index() < snapshot.index(),
                 "snapshot behind the applied index"));
-        context.engine()
-                .apply(WriteBatch.builder().importSnapshot(data.content()).build());
+        WriteBatch.Builder batch = WriteBatch.builder();
+        // The snapshot may skip splits. The ranges that they created get snapshots of their own.
+        Key end = data.state().descriptor().span().end();
+        state().map(before -> before.descriptor().span().end())
+                .filter(before -> end.compareTo(before) < 0)
+                .ifPresent(before -> batch.clear(new Span(end, before)));
+        context.engine().apply(batch.importSnapshot(data.content()).build());
+        own(data.state().descriptor());
         if (machine.isPresent()) {
             machine.get().reset(data.state());
         } else {
             machine = Optional.of(RangeMachine.at(
                     data.state(),
                     context.engine(),
+                    context.self(),
                     context::writtenFormat,
                     context.checksLeaseSequence()));
         }

@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import akka.actor.typed.javadsl.StashBuffer;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
@@ -127,6 +126,24 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
         INSTANCE
     }
 
+    /** The id that this replica has asked for, for its next split. */
+    @TraceName("replica.range-id-allocated")
+    public record RangeIdAllocated(RangeId id) implements Command {}
+
+    /** The range that this replica has split off serves requests here, or never will. */
+    @TraceName("replica.right-half-started")
+    public enum RightHalfStarted implements Command {
+        INSTANCE
+    }
+
+    /** The addressing records of this generation are written. */
+    @TraceName("replica.addressed")
+    public record Addressed(long generation) implements Command {}
+
+    /** A split has given its state to a replica that started without one. */
+    @TraceName("replica.initialize")
+    public record Initialize(ReplicaOrigin origin) implements Command {}
+
     /** While the node drains its replicas are reluctant to lead. */
     @TraceName("replica.set-draining")
     public record SetDraining(boolean isDraining) implements Command {}
@@ -173,43 +190,66 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     /** Room for what arrives while the log is read back; the store sends nothing else meanwhile. */
     private static final int STASH_CAPACITY = 100_000;
 
+    private final Identity identity;
     private final RangeId range;
     private final ActiveReplica replica;
     /** Whether a {@link Flush} is in the mailbox; what comes before it goes out with it. */
     private boolean flushPending;
 
-    private Replica(ActorContext<Command> context, RangeId range, ActiveReplica replica) {
+    private Replica(ActorContext<Command> context, Identity identity, ActiveReplica replica) {
         super(context);
-        this.range = range;
+        this.identity = identity;
+        this.range = identity.context().range();
         this.replica = replica;
     }
+
+    /** What stays the same when a replica starts over from its log. */
+    private record Identity(ReplicaContext context, ReplicaId id, ActorRef<LogActor.Command> log) {}
 
     /**
      * A replica.
      *
      * @param id its id within the range
-     * @param campaigns whether it stands for election as soon as it runs
      */
     public static Behavior<Command> create(
-            ReplicaContext replicaContext, ReplicaId id, boolean campaigns) {
-        return Behaviors.withStash(
-                STASH_CAPACITY,
-                stash -> Behaviors.setup(
-                        context -> recovering(context, replicaContext, id, campaigns, stash)));
+            ReplicaContext replicaContext, ReplicaId id, ReplicaOrigin origin) {
+        return Behaviors.setup(context -> {
+            String name = LogActor.name(replicaContext.range(), id.value());
+            ActorRef<LogActor.Reply> adapter =
+                    context.messageAdapter(LogActor.Reply.class, FromLog::new);
+            ActorRef<LogActor.Command> log = context.spawn(LogActor.create(name, adapter), "log");
+            context.watch(log); // a log that fails fails the replica, and with it the node
+            return recovering(context, new Identity(replicaContext, id, log), origin);
+        });
     }
 
     /** Waits for the log; everything else waits behind it. */
     private static Behavior<Command> recovering(
+            ActorContext<Command> context, Identity identity, ReplicaOrigin origin) {
+        return Behaviors.withStash(
+                STASH_CAPACITY,
+                stash -> Behaviors.receive(Command.class)
+                        .onMessage(
+                                FromLog.class,
+                                message -> message.reply() instanceof LogActor.Recovered log
+                                        ? stash.unstashAll(
+                                                start(context, identity, origin, log.contents()))
+                                        : Behaviors.same())
+                        .onMessage(Command.class, message -> {
+                            stash.stash(message);
+                            return Behaviors.same();
+                        })
+                        .onSignal(
+                                ChildFailed.class,
+                                failed -> onRecoveryFailed(identity.context(), failed))
+                        .build());
+    }
+
+    private static Replica start(
             ActorContext<Command> context,
-            ReplicaContext replicaContext,
-            ReplicaId id,
-            boolean campaigns,
-            StashBuffer<Command> stash) {
-        String name = LogActor.name(replicaContext.range(), id.value());
-        ActorRef<LogActor.Reply> adapter =
-                context.messageAdapter(LogActor.Reply.class, FromLog::new);
-        ActorRef<LogActor.Command> log = context.spawn(LogActor.create(name, adapter), "log");
-        context.watch(log); // a log that fails fails the replica, and with it the node
+            Identity identity,
+            ReplicaOrigin origin,
+            LogContents contents) {
         ActorRef<Command> self = context.getSelf();
         ActiveReplica.Later later = new ActiveReplica.Later(
                 new RaftDriver.Later(
@@ -218,27 +258,27 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                 (index, outcome) -> self.tell(new EngineSynced(index, outcome)),
                 () -> self.tell(LookAgain.INSTANCE),
                 ticket -> self.tell(new ReadFromDisk(ticket)));
-        return Behaviors.receive(Command.class)
-                .onMessage(FromLog.class, message -> {
-                    LogContents contents = ((LogActor.Recovered) message.reply()).contents();
-                    List<ActiveReplica> active = new ArrayList<>(1);
-                    watched(
-                            replicaContext.range(),
-                            () -> active.add(
-                                    ActiveReplica.start(replicaContext, id, contents, log, later)));
-                    Replica running = new Replica(context, replicaContext.range(), active.get(0));
-                    if (campaigns) {
-                        running.replica.campaign();
-                    }
-                    running.after(() -> {});
-                    return stash.unstashAll(running);
-                })
-                .onMessage(Command.class, message -> {
-                    stash.stash(message);
-                    return Behaviors.same();
-                })
-                .onSignal(ChildFailed.class, failed -> onRecoveryFailed(replicaContext, failed))
-                .build();
+        List<ActiveReplica> active = new ArrayList<>(1);
+        watched(
+                identity.context().range(),
+                () -> active.add(ActiveReplica.start(
+                        identity.context(),
+                        identity.id(),
+                        origin,
+                        contents,
+                        identity.log(),
+                        later)));
+        Replica running = new Replica(context, identity, active.get(0));
+        running.after(() -> {});
+        return running;
+    }
+
+    /**
+     * Starts over as after a crash: the term and vote in the log stay, unsent messages are lost.
+     */
+    private Behavior<Command> onInitialize(Initialize initialize) {
+        identity.log().tell(LogActor.Reread.INSTANCE);
+        return recovering(getContext(), identity, initialize.origin());
     }
 
     private static Behavior<Command> onRecoveryFailed(ReplicaContext context, ChildFailed log) {
@@ -279,6 +319,11 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                 .onMessage(TooOld.class, m -> after(() -> replica.tooOld(m.replicaId())))
                 .onMessage(Replaced.class, m -> after(() -> replica.replaced(m.replicaId())))
                 .onMessage(SetDraining.class, m -> after(() -> replica.setDraining(m.isDraining())))
+                .onMessage(RangeIdAllocated.class, m -> after(() -> replica.onRangeId(m.id())))
+                .onMessageEquals(
+                        RightHalfStarted.INSTANCE, () -> after(replica::onRightHalfStarted))
+                .onMessage(Addressed.class, m -> after(() -> replica.onAddressed(m.generation())))
+                .onMessage(Initialize.class, this::onInitialize)
                 .onMessage(SnapshotSynced.class, this::onSnapshotSynced)
                 .onMessage(
                         SnapshotEnded.class, m -> after(() -> replica.onSnapshotEnded(m.ended())))

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  * @param ids the node's process
  * @param services its machine
  * @param engine its store; each replica touches only its own span and records
+ * @param spans which replica owns which keys of the engine
  * @param views what replicas read without messages
  * @param settings what does not change
  * @param ports whom replicas talk to
@@ -28,6 +29,7 @@ public record ReplicaNode(
         ProcessIds ids,
         HostServices services,
         Engine engine,
+        StoreSpans spans,
         NodeViews views,
         ReplicaSettings settings,
         Ports ports) {

@@ -42,6 +42,39 @@ public sealed interface ReplicaNotice {
     @TraceName("replica-notice.gone")
     record Gone(RangeId range, long nextReplicaId) implements ReplicaNotice {}
 
+    /** The replica needs a range id for a split. */
+    @TraceName("replica-notice.range-id-wanted")
+    record RangeIdWanted(RangeId range) implements ReplicaNotice {}
+
+    /**
+     * A split was applied to the engine, and is not durable yet.
+     *
+     * @param isOwn whether this process proposed it, and so has the new range's lease
+     */
+    @TraceName("replica-notice.split-applied")
+    record SplitApplied(RangeDescriptor left, RangeDescriptor right, boolean isOwn)
+            implements ReplicaNotice {
+        @Override
+        public RangeId range() {
+            return left.id();
+        }
+    }
+
+    /** This process has changed how long the range's split is enforced. */
+    @TraceName("replica-notice.split-enforced")
+    record SplitEnforced(RangeDescriptor descriptor) implements ReplicaNotice {
+        @Override
+        public RangeId range() {
+            return descriptor.id();
+        }
+    }
+
+    /**
+     * A snapshot was dropped because this store's replica of {@code blocker} owns some of its keys.
+     */
+    @TraceName("replica-notice.snapshot-blocked")
+    record SnapshotBlocked(RangeId range, RangeId blocker) implements ReplicaNotice {}
+
     /** A membership change asked for has ended, one way or the other. */
     @TraceName("replica-notice.replicas-changed")
     record ReplicasChanged(RangeId range, boolean isDone, String detail) implements ReplicaNotice {}

@@ -6,6 +6,7 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
+import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.RangeState;
@@ -36,6 +37,15 @@ public interface ReplicaObserver {
 
     /** A replica finds at its start that its disk lacks what was durable; its process ends. */
     default void lacks(NodeId node, String finding) {}
+
+    /** A node's store starts, with no replicas yet. */
+    default void storeStarted(NodeId node) {}
+
+    /** A node's engine holds a range with this span, from its start, a snapshot or a split. */
+    default void holds(NodeId node, RangeDescriptor range) {}
+
+    /** A node's engine no longer holds a range. */
+    default void released(NodeId node, RangeId range) {}
 
     /** A replica has left its range for good. */
     default void gone(RangeId range, NodeId node) {}

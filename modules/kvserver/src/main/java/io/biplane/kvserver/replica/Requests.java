@@ -7,11 +7,13 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
@@ -69,6 +71,7 @@ final class Requests {
     private final ReplicaContext context;
     private final RaftDriver group;
     private final Leasing leasing;
+    private final RangeSplitter splitter;
     private final BatchEvaluator evaluator;
     private final GarbageCollection garbage;
     private final Host host;
@@ -91,8 +94,10 @@ final class Requests {
             ReplicaContext context,
             RaftDriver group,
             Leasing leasing,
+            RangeSplitter splitter,
             Host host,
             LongConsumer read) {
+        this.splitter = splitter;
         this.context = context;
         this.group = group;
         this.leasing = leasing;
@@ -171,7 +176,11 @@ final class Requests {
             if (serve.renewal().isPresent()) {
                 host.pursue(advice);
             }
-            enter(request.execute());
+            if (adminMustWait(request.execute())) {
+                park(request);
+            } else {
+                enter(request.execute());
+            }
         } else if (leasing.isHandingOver()) {
             park(request);
         } else if (advice instanceof LeaseAdvice.Refuse refuse) {
@@ -193,6 +202,11 @@ final class Requests {
                         >= KvClient.patienceNanos(context.node().views().settings());
     }
 
+    private boolean adminMustWait(Replica.Execute execute) {
+        return execute.batch().requests().get(0) instanceof KvRequest.Admin admin
+                && splitter.mustWait(admin);
+    }
+
     private void park(Parked request) {
         parked.add(request);
         reached(ReplicaStage.WAIT_FOR_LEASE, request.execute());
@@ -204,7 +218,9 @@ final class Requests {
     }
 
     private void enter(Replica.Execute execute) {
-        Latches.Entered entered = latches.enter(execute.batch());
+        Latches.Entered entered = execute.batch().requests().get(0) instanceof KvRequest.Admin
+                ? latches.enter(List.of(), List.of(Keyspace.ALL))
+                : latches.enter(execute.batch());
         waiting.put(entered.ticket(), execute);
         if (context.services().isTracing()) {
             owners.put(entered.ticket(), execute.batch().txn());
@@ -241,12 +257,25 @@ final class Requests {
 
     private void evaluate(long ticket, Replica.Execute execute) {
         RangeState state = group.state().orElseThrow();
-        if (!leasing.maySatisfy() || group.isInstalling()) {
+        if (!leasing.maySatisfy() || group.isInstalling() || adminMustWait(execute)) {
             release(ticket);
             admit(new Parked(execute, context.nowNanos() + patienceNanos()));
             return;
         }
+        for (KvRequest request : execute.batch().requests()) {
+            if (!state.descriptor().span().contains(request.span())) {
+                answer(execute, splitter.mismatch(request.span()));
+                release(ticket);
+                return;
+            }
+        }
         reached(ReplicaStage.EVALUATE, execute);
+        if (execute.batch().requests().get(0) instanceof KvRequest.Admin admin) {
+            context.services().charge(context.costs().writeNanos());
+            replicating.put(ticket, context.nowNanos());
+            splitter.evaluate(admin, readSummary(), latched(ticket, execute));
+            return;
+        }
         Evaluation evaluation =
                 evaluator.evaluate(execute.batch(), state.descriptor(), clock().now());
         context.observer().serves(context.self(), state, evaluation.at());
@@ -263,6 +292,26 @@ final class Requests {
             reading.put(ticket, new Reading(execute, evaluation, leaseSequence()));
             context.services().disk().transfer(missedBytes, () -> read.accept(ticket));
         }
+    }
+
+    private RangeSplitter.Latched latched(long ticket, Replica.Execute execute) {
+        return new RangeSplitter.Latched() {
+            @Override
+            public void release() {
+                Requests.this.release(ticket);
+            }
+
+            @Override
+            public void answer(BatchReply outcome) {
+                Requests.this.answer(execute, outcome);
+            }
+
+            @Override
+            public void retry() {
+                release();
+                park(new Parked(execute, context.nowNanos() + patienceNanos()));
+            }
+        };
     }
 
     private long leaseSequence() {

@@ -40,15 +40,22 @@ import java.util.Optional;
  *     under; 0 if none
  * @param loggedLeaseSequence the highest lease for this node in the log, which a former life may
  *     have applied and served under though the rows do not have it; 0 if none
+ * @param mayHaveRunBefore whether an earlier process may have served the range
  */
 record StartUp(
         RaftDriver.Start start,
         StoreSupport support,
         long formerLeaseSequence,
-        long loggedLeaseSequence) {
-    static StartUp of(ReplicaContext context, ReplicaId id, LogContents log) {
-        Optional<RangeState> state = RangeState.load(
-                context.engine(), context.range(), context.node().views().newestFormat());
+        long loggedLeaseSequence,
+        boolean mayHaveRunBefore) {
+    static StartUp of(ReplicaContext context, ReplicaId id, ReplicaOrigin origin, LogContents log) {
+        // A split may have written a state that is not durable yet. No log may build on that.
+        Optional<RangeState> state = origin == ReplicaOrigin.JOINING
+                ? Optional.empty()
+                : RangeState.load(
+                        context.engine(),
+                        context.range(),
+                        context.node().views().newestFormat());
         Peers peers = new Peers();
         state.ifPresent(known -> peers.learn(known.descriptor()));
         // The rows may be older than the promise, and not name the leader it is to.
@@ -92,8 +99,14 @@ record StartUp(
             core.wakeVoters();
         }
         Optional<RangeMachine> machine = state.map(known -> RangeMachine.at(
-                known, context.engine(), context::writtenFormat, context.checksLeaseSequence()));
+                known,
+                context.engine(),
+                context.self(),
+                context::writtenFormat,
+                context.checksLeaseSequence()));
+        boolean isNew = origin == ReplicaOrigin.SPLIT_LEASEHOLDER;
         long formerLease = state.flatMap(RangeState::lease)
+                .filter(lease -> !isNew)
                 .filter(lease -> lease.holder().equals(context.self()))
                 .map(Lease::sequence)
                 .orElse(0L);
@@ -101,7 +114,8 @@ record StartUp(
                 new RaftDriver.Start(core, peers, machine, prelude),
                 support,
                 formerLease,
-                loggedLease(log, context.self()));
+                loggedLease(log, context.self()),
+                !isNew && state.isPresent() && context.node().ids().incarnation() > 1);
     }
 
     /** Only a disk that loses its syncs does that; the observer knows which ones do. */

@@ -4,12 +4,9 @@ import akka.actor.typed.ActorRef;
 
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.RangeId;
-import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
-import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
-import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
@@ -18,6 +15,7 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.kvserver.change.RecordsWritten;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,34 +39,37 @@ final class Addressing implements StoreQueue {
 
     private final StoreSetup setup;
     private final ActorRef<BatchAnswer> answers;
-    /**
-     * What was last seen to be the record of a range; at the start, what the cluster began with.
-     */
-    private final TreeMap<RangeId, Seen> seen = new TreeMap<>();
-    /** Ranges whose lease is here and whose record is not known to be good enough. */
-    private final TreeMap<RangeId, Wanted> wanted = new TreeMap<>();
-    /** What each request under way writes. */
-    private final TreeMap<Long, Written> underWay = new TreeMap<>();
+    /** What was last seen under each record's key; at the start, what the cluster began with. */
+    private final TreeMap<Key, Seen> seen = new TreeMap<>();
 
-    /**
-     * Id of the last write of a record; 0, which no request has, stands for one that is not under
-     * way.
-     */
+    /** Records that are not known to be good enough, in the order they were asked for. */
+    private final List<Write> writes = new ArrayList<>();
+
     private long lastRequest;
-
-    /** What a request writes. */
-    private record Written(RangeId range, long generation, byte[] bytes) {}
 
     /** A record: its generation and its bytes; no bytes where there is no record. */
     private record Seen(long generation, Optional<byte[]> bytes) {}
 
-    /**
-     * A record to be written.
-     *
-     * @param request under way for it, 0 when there is none
-     * @param dueNanos when to write, if no request is under way
-     */
-    private record Wanted(RangeDescriptor descriptor, long request, long dueNanos) {}
+    /** Records that are written in one batch. */
+    static final class Write {
+        private final List<RangeDescriptor> descriptors;
+
+        /** Empty for a write that ends when the range's lease leaves. */
+        private final Optional<Runnable> whenWritten;
+
+        /** What the request under way puts, by key; empty when none is under way. */
+        private final TreeMap<Key, Seen> underWay = new TreeMap<>();
+
+        private long request;
+
+        /** When to write, if no request is under way. */
+        private long dueNanos = Long.MAX_VALUE;
+
+        private Write(List<RangeDescriptor> descriptors, Optional<Runnable> whenWritten) {
+            this.descriptors = descriptors;
+            this.whenWritten = whenWritten;
+        }
+    }
 
     Addressing(StoreSetup setup, ActorRef<BatchAnswer> answers) {
         this.setup = setup;
@@ -76,7 +77,7 @@ final class Addressing implements StoreQueue {
         for (RangeSeed seed : setup.cluster().plan().seeds()) {
             RangeDescriptor first = seed.descriptor();
             seen.put(
-                    first.id(),
+                    key(first),
                     new Seen(
                             first.generation(),
                             Optional.of(RangeCodec.bytes(first, RecordFormat.FIXED))));
@@ -84,65 +85,81 @@ final class Addressing implements StoreQueue {
     }
 
     /** The lease is here and this is the descriptor. */
-    void update(RangeDescriptor descriptor, long nowNanos) {
-        Wanted before = wanted.get(descriptor.id());
-        boolean isWanted =
-                before != null && before.descriptor().generation() >= descriptor.generation();
+    void update(RangeDescriptor descriptor) {
+        boolean isWanted = writes.stream()
+                .flatMap(write -> write.descriptors.stream())
+                .anyMatch(wanted -> wanted.id().equals(descriptor.id())
+                        && wanted.generation() >= descriptor.generation());
         if (isThere(descriptor) || isWanted) {
             return;
         }
-        // One under way is waited for: what it meets decides what is written next.
-        long request = before == null ? 0 : before.request();
-        wanted.put(descriptor.id(), new Wanted(descriptor, request, nowNanos));
-        write(descriptor.id(), nowNanos);
+        release(descriptor.id());
+        Write write = new Write(List.of(descriptor), Optional.empty());
+        writes.add(write);
+        start(write);
     }
 
     /** The lease is not here: whoever has it sees to the record. */
     void release(RangeId range) {
-        wanted.remove(range);
+        writes.removeIf(write ->
+                write.whenWritten.isEmpty() && write.descriptors.get(0).id().equals(range));
+    }
+
+    /**
+     * Prepares one batch for several records, such as both halves of a split. Once started it is
+     * repeated until it succeeds, wherever the leases go.
+     */
+    Write prepare(List<RangeDescriptor> descriptors, Runnable whenWritten) {
+        Write write = new Write(descriptors, Optional.of(whenWritten));
+        writes.add(write);
+        return write;
+    }
+
+    /** Writes the records that are not there yet. */
+    void start(Write write) {
+        List<KvRequest> requests = new ArrayList<>();
+        int format = RecordFormat.of(setup.views().version().current());
+        for (RangeDescriptor descriptor : write.descriptors) {
+            if (!isThere(descriptor)) {
+                byte[] bytes = RangeCodec.bytes(descriptor, format);
+                RecordsWritten.tell(setup.services(), bytes);
+                write.underWay.put(
+                        key(descriptor), new Seen(descriptor.generation(), Optional.of(bytes)));
+                requests.add(request(key(descriptor), bytes));
+            }
+        }
+        if (requests.isEmpty()) {
+            writes.remove(write);
+            write.whenWritten.ifPresent(Runnable::run);
+            return;
+        }
+        write.dueNanos = Long.MAX_VALUE;
+        write.request = ++lastRequest;
+        setup.ports()
+                .client()
+                .tell(new KvClient.Send(setup.systemBatch(requests), write.request, answers));
     }
 
     @Override
     public void run(long nowNanos) {
-        for (RangeId range : List.copyOf(wanted.keySet())) {
-            write(range, nowNanos);
+        for (Write write : List.copyOf(writes)) {
+            if (write.dueNanos <= nowNanos) {
+                start(write);
+            }
         }
     }
 
     @Override
     public long dueNanos() {
         long due = Long.MAX_VALUE;
-        for (Wanted record : wanted.values()) {
-            due = record.request() == 0 ? Math.min(due, record.dueNanos()) : due;
+        for (Write write : writes) {
+            due = Math.min(due, write.dueNanos);
         }
         return due;
     }
 
-    private void write(RangeId range, long nowNanos) {
-        Wanted record = wanted.get(range);
-        if (record.request() != 0 || record.dueNanos() > nowNanos) {
-            return;
-        }
-        lastRequest++;
-        RangeDescriptor descriptor = record.descriptor();
-        byte[] bytes = RangeCodec.bytes(
-                descriptor, RecordFormat.of(setup.views().version().current()));
-        RecordsWritten.tell(setup.services(), bytes);
-        underWay.put(lastRequest, new Written(range, descriptor.generation(), bytes));
-        wanted.put(range, new Wanted(record.descriptor(), lastRequest, record.dueNanos()));
-        BatchRequest batch = new BatchRequest(
-                TenantId.SYSTEM,
-                setup.ids().nextTxn(),
-                Timestamp.ZERO,
-                Timestamp.ZERO,
-                List.of(request(descriptor, bytes)));
-        setup.ports().client().tell(new KvClient.Send(batch, lastRequest, answers));
-    }
-
-    private KvRequest request(RangeDescriptor descriptor, byte[] bytes) {
-        Key key = MetaKeys.record(descriptor.span().end());
-        Optional<byte[]> expected =
-                Optional.ofNullable(seen.get(descriptor.id())).flatMap(Seen::bytes);
+    private KvRequest request(Key key, byte[] bytes) {
+        Optional<byte[]> expected = Optional.ofNullable(seen.get(key)).flatMap(Seen::bytes);
         return expected.isPresent()
                 ? new KvRequest.ConditionalPut(key, expected.get(), bytes)
                 : new KvRequest.PutIfAbsent(key, bytes);
@@ -150,38 +167,41 @@ final class Addressing implements StoreQueue {
 
     /** A write has ended: says what is there now, or nothing. */
     void onAnswer(BatchAnswer answer, long nowNanos) {
-        Written written = underWay.remove(answer.requestId());
-        RangeId range = written.range();
-        long dueNanos = nowNanos;
-        if (answer.reply() instanceof BatchReply.Ok) {
-            seen.put(range, new Seen(written.generation(), Optional.of(written.bytes())));
-        } else if (answer.reply() instanceof BatchReply.ConditionFailed other) {
-            saw(range, other.actual());
-        } else {
-            dueNanos += AGAIN_NANOS;
-        }
-        Wanted record = wanted.get(range);
-        if (record == null || record.request() != answer.requestId()) {
+        Optional<Write> found = writes.stream()
+                .filter(write -> write.request == answer.requestId())
+                .findFirst();
+        if (found.isEmpty()) {
             return;
         }
-        if (isThere(record.descriptor())) {
-            wanted.remove(range);
+        Write write = found.get();
+        if (answer.reply() instanceof BatchReply.Ok) {
+            seen.putAll(write.underWay);
+        } else if (answer.reply() instanceof BatchReply.ConditionFailed other) {
+            saw(other.key(), other.actual());
         } else {
-            wanted.put(range, new Wanted(record.descriptor(), 0, dueNanos));
-            write(range, nowNanos);
+            write.underWay.clear();
+            write.dueNanos = nowNanos + AGAIN_NANOS;
+            return;
         }
+        write.underWay.clear();
+        start(write);
     }
 
-    private void saw(RangeId range, Optional<byte[]> bytes) {
+    private void saw(Key key, Optional<byte[]> bytes) {
         long generation = bytes.map(
                         found -> RangeCodec.descriptor(found, setup.views().newestFormat())
                                 .generation())
                 .orElse(-1L);
-        seen.put(range, new Seen(generation, bytes));
+        seen.put(key, new Seen(generation, bytes));
     }
 
+    /** A split hands the key on to its right half, so generations grow under each key. */
     private boolean isThere(RangeDescriptor descriptor) {
-        Seen known = seen.get(descriptor.id());
+        Seen known = seen.get(key(descriptor));
         return known != null && known.generation() >= descriptor.generation();
+    }
+
+    private static Key key(RangeDescriptor descriptor) {
+        return MetaKeys.record(descriptor.span().end());
     }
 }

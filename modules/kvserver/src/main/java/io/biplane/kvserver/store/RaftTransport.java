@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 final class RaftTransport {
     private final StoreSetup setup;
     private final ActorRef<?> store;
+    private final EarlyMessages early = new EarlyMessages();
     /** Orders a flush; once for all mail that waits. */
     private final Runnable flushOrder;
 
@@ -144,8 +145,7 @@ final class RaftTransport {
         step(replicas, snapshot.range(), snapshot.from(), List.of(snapshot.message()));
     }
 
-    private static void step(
-            Replicas replicas, RangeId range, NodeId from, List<RaftMessage> messages) {
+    private void step(Replicas replicas, RangeId range, NodeId from, List<RaftMessage> messages) {
         Optional<Hosted> hosted = replicas.find(range);
         long addressed = messages.get(0).to().value();
         if (hosted.isEmpty()) {
@@ -161,7 +161,14 @@ final class RaftTransport {
         }
         if (hosted.isPresent()) {
             hosted.get().ref().tell(new Replica.Step(from, messages));
+        } else {
+            early.add(range, new Replica.Step(from, messages));
         }
+    }
+
+    /** Delivers the messages that arrived before a split had started the range here. */
+    void deliverEarly(RangeId range, Replicas replicas) {
+        early.take(range).forEach(step -> step(replicas, range, step.from(), step.messages()));
     }
 
     /** Only a leader calls a replica into being; votes of strangers are not asked for. */

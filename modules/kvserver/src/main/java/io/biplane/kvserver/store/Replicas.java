@@ -3,12 +3,12 @@ package io.biplane.kvserver.store;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 
-import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.kvserver.apply.RangeState;
@@ -21,7 +21,9 @@ import io.biplane.kvserver.replica.Replica;
 import io.biplane.kvserver.replica.ReplicaContext;
 import io.biplane.kvserver.replica.ReplicaNode;
 import io.biplane.kvserver.replica.ReplicaNotice;
+import io.biplane.kvserver.replica.ReplicaOrigin;
 import io.biplane.kvserver.replica.ReplicaStatus;
+import io.biplane.kvserver.replica.StoreSpans;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.raft.ReplicaId;
 import io.biplane.storage.engine.LocalRecord;
@@ -63,6 +65,7 @@ final class Replicas {
                 setup.ids(),
                 setup.services(),
                 setup.engine(),
+                new StoreSpans(),
                 setup.views(),
                 setup.settings(),
                 new ReplicaNode.Ports(
@@ -73,6 +76,7 @@ final class Replicas {
                         setup::isConnected,
                         setup.ports().liveness(),
                         setup.observer()));
+        setup.observer().storeStarted(setup.self());
     }
 
     Map<RangeId, Hosted> byRange() {
@@ -115,7 +119,7 @@ final class Replicas {
         for (RangeState state : Bootstrap.states(setup.engine(), setup.views().newestFormat())) {
             RangeDescriptor descriptor = state.descriptor();
             if (descriptor.isOn(setup.self())) {
-                startOwn(descriptor, false);
+                startOwn(descriptor, ReplicaOrigin.STORED);
             } else {
                 // It has applied its own removal, and the process ended before the rows went.
                 bury(descriptor.id(), descriptor.nextReplicaId());
@@ -152,22 +156,54 @@ final class Replicas {
      */
     void startPlanned() {
         for (RangeSeed seed : setup.cluster().plan().on(setup.self())) {
-            startOwn(seed.descriptor(), seed.preferredLeaseholder().equals(setup.self()));
+            startOwn(
+                    seed.descriptor(),
+                    seed.preferredLeaseholder().equals(setup.self())
+                            ? ReplicaOrigin.PLANNED_LEASEHOLDER
+                            : ReplicaOrigin.STORED);
         }
     }
 
-    private void startOwn(RangeDescriptor descriptor, boolean campaigns) {
+    private void startOwn(RangeDescriptor descriptor, ReplicaOrigin origin) {
+        node.spans().hold(descriptor);
+        setup.observer().holds(setup.self(), descriptor);
         Members.on(descriptor, setup.self())
-                .ifPresent(own -> start(descriptor.id(), own.replicaId(), campaigns));
+                .ifPresent(own -> start(descriptor.id(), own.replicaId(), origin));
     }
 
-    private void start(RangeId range, long replicaId, boolean campaigns) {
+    /**
+     * Starts the new range of a split that is durable, or initializes the replica that a leader has
+     * started already.
+     *
+     * @return false if this store's replica has left the new range
+     */
+    boolean startRightHalf(RangeDescriptor right, ReplicaOrigin origin) {
+        RangeId range = right.id();
+        Optional<ReplicaDescriptor> own = Members.on(right, setup.self());
+        if (own.isEmpty()
+                || isGone(range)
+                || !node.spans().holds(range)
+                || own.get().replicaId() < settledBelow(range)) {
+            return false;
+        }
+        Hosted joining = hosted.get(range);
+        if (joining == null) {
+            start(range, own.get().replicaId(), origin);
+        } else if (joining.replicaId() == own.get().replicaId()) {
+            joining.ref().tell(new Replica.Initialize(origin));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void start(RangeId range, long replicaId, ReplicaOrigin origin) {
         Key journal = RangeRecords.journal(range, replicaId);
         if (setup.engine().local(journal).isEmpty()) {
             setup.engine().apply(WriteBatch.builder().putLocal(journal, PRESENT).build());
         }
         ActorRef<Replica.Command> ref = context.spawn(
-                Replica.create(new ReplicaContext(range, node), ReplicaId.of(replicaId), campaigns),
+                Replica.create(new ReplicaContext(range, node), ReplicaId.of(replicaId), origin),
                 Store.replicaName(range));
         context.watch(ref);
         hosted.put(range, new Hosted(ref, replicaId, Optional.empty(), Optional.empty()));
@@ -177,11 +213,12 @@ final class Replicas {
      * A leader speaks to a replica that should be here: starts it, unless it is one that has left.
      */
     Optional<Hosted> startJoining(RangeId range, long replicaId) {
-        if (replicaId < settledBelow(range)) {
+        // A range that is stored and not started is the right half of a split that is being synced.
+        if (replicaId < settledBelow(range) || node.spans().holds(range)) {
             return Optional.empty();
         }
         settleFormer(range, replicaId);
-        start(range, replicaId, false);
+        start(range, replicaId, ReplicaOrigin.JOINING);
         return Optional.of(hosted.get(range));
     }
 
@@ -204,10 +241,7 @@ final class Replicas {
     }
 
     private long settledBelow(RangeId range) {
-        return setup.engine()
-                .local(RangeRecords.tombstone(range))
-                .map(bytes -> new ByteReader(bytes).i64())
-                .orElse(0L);
+        return RangeRecords.settledBelow(setup.engine(), range);
     }
 
     // ---- knowing
@@ -275,6 +309,8 @@ final class Replicas {
         batch.clearLocals(RangeRecords.all(range));
         settle(batch, range, nextReplicaId);
         setup.engine().apply(batch.build());
+        node.spans().release(range);
+        setup.observer().released(setup.self(), range);
         eraseSettled(range);
     }
 

@@ -103,6 +103,10 @@ public final class Store extends AbstractBehavior<Store.Command> {
     @TraceName("store.bootstrapped")
     private record Bootstrapped(SyncOutcome outcome) implements Command {}
 
+    @TraceName("store.split-synced")
+    private record SplitSynced(ReplicaNotice.SplitApplied split, SyncOutcome outcome)
+            implements Command {}
+
     @TraceName("store.flush")
     private enum Flush implements Command {
         INSTANCE
@@ -144,6 +148,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
     private final ReplicateQueue replicateQueue;
     private final LeaseQueue leaseQueue;
     private final Drain drain;
+    private final Splits splits;
     /** All that falls due by time, in the order in which what is due at one instant is run. */
     private final List<StoreQueue> queues;
     /** When the one timer fires; {@code Long.MAX_VALUE} when it is not set. */
@@ -172,6 +177,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
         this.replicateQueue = new ReplicateQueue(setup, replicas);
         this.leaseQueue = new LeaseQueue(setup, replicas);
         this.drain = new Drain(setup, replicas);
+        this.splits = new Splits(context, setup, replicas, transport, addressing);
         this.queues = List.of(deadlines, peers, replicateQueue, leaseQueue, drain, addressing);
     }
 
@@ -276,6 +282,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 .onMessageEquals(LeaseKindsChanged.INSTANCE, this::onLeaseKindsChanged)
                 .onMessageEquals(NodeLeaves.INSTANCE, this::onNodeLeaves)
                 .onMessage(Bootstrapped.class, this::onBootstrapped)
+                .onMessage(SplitSynced.class, this::onSplitSynced)
                 .onMessage(RecordAnswered.class, this::onRecordAnswered)
                 .onMessage(TransferAllLeases.class, this::onTransferAllLeases)
                 .onMessageEquals(StopDraining.INSTANCE, this::onStopDraining)
@@ -300,6 +307,14 @@ public final class Store extends AbstractBehavior<Store.Command> {
         return this;
     }
 
+    private Behavior<Command> onSplitSynced(SplitSynced synced) {
+        if (synced.outcome() != SyncOutcome.SYNCED) {
+            throw new DiskFailure("the engine's sync failed");
+        }
+        splits.onSynced(synced.split());
+        return this;
+    }
+
     private Behavior<Command> onReplicaFailed(ChildFailed failed) {
         throw new DiskFailure(
                 "a part of this store failed: " + failed.getRef().path().name(), failed.getCause());
@@ -320,9 +335,21 @@ public final class Store extends AbstractBehavior<Store.Command> {
             onStatusChanged(changed.status());
         } else if (notice instanceof ReplicaNotice.Available available) {
             replicas.announce(available.descriptor());
+            splits.onSettled(available.range());
+        } else if (notice instanceof ReplicaNotice.RangeIdWanted) {
+            splits.allocateId(notice.range());
+        } else if (notice instanceof ReplicaNotice.SplitApplied split) {
+            ActorRef<Command> self = getContext().getSelf();
+            splits.onApplied(split, outcome -> self.tell(new SplitSynced(split, outcome)));
+        } else if (notice instanceof ReplicaNotice.SplitEnforced enforced) {
+            splits.onEnforced(enforced.descriptor());
+        } else if (notice instanceof ReplicaNotice.SnapshotBlocked blocked) {
+            // The replica in the way may have been removed from its range without noticing.
+            replicas.tell(blocked.blocker(), Replica.CheckMembership.INSTANCE);
         } else if (notice instanceof ReplicaNotice.Gone gone) {
             deadlines.set(gone.range(), Long.MAX_VALUE);
             addressing.release(gone.range());
+            splits.onSettled(gone.range());
             replicas.onGone(gone.range(), gone.nextReplicaId());
             replicateQueue.onEnded(gone.range(), true, now());
             setAlarm();
@@ -351,7 +378,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
         }
         replicas.onStatus(status);
         if (status.holdsLease() && status.descriptor().isPresent()) {
-            addressing.update(status.descriptor().get(), now());
+            addressing.update(status.descriptor().get());
         } else {
             addressing.release(status.range());
         }

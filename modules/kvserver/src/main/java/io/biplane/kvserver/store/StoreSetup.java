@@ -3,8 +3,12 @@ package io.biplane.kvserver.store;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.address.AddressBook;
+import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kv.server.KvServerProtocol;
@@ -14,6 +18,8 @@ import io.biplane.kvserver.replica.ReplicaNode;
 import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.storage.engine.Engine;
+
+import java.util.List;
 
 /**
  * What a store is made from.
@@ -69,6 +75,12 @@ public record StoreSetup(
 
     Engine engine() {
         return machine.engine();
+    }
+
+    /** A batch of the system virtual cluster, at a time that its leaseholder chooses. */
+    BatchRequest systemBatch(List<KvRequest> requests) {
+        return new BatchRequest(
+                TenantId.SYSTEM, ids().nextTxn(), Timestamp.ZERO, Timestamp.ZERO, requests);
     }
 
     boolean isConnected(NodeId peer) {

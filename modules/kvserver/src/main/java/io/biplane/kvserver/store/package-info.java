@@ -14,7 +14,7 @@
  * <p>Invariants: at most one replica of a range lives here; a replica id that was settled does not
  * come back; at most one timer is set; a failed replica fails the store.
  *
- * <p>Left out: splits, merges, rebalancing by load or count.
+ * <p>Left out: merges, rebalancing by load or count.
  *
  * <p>Runs on the node's actor thread, in monotonic time except for liveness expiry.
  *

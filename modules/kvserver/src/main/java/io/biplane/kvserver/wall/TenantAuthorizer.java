@@ -1,6 +1,7 @@
 package io.biplane.kvserver.wall;
 
 import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
@@ -43,7 +44,19 @@ public final class TenantAuthorizer {
                         + KeyPrinter.printKeyspace(tenant));
             }
         }
-        return Optional.empty();
+        return batch.requests().get(0) instanceof KvRequest.Admin admin
+                ? refusal(tenant, operation(admin), directory)
+                : Optional.empty();
+    }
+
+    private static AdminOperation operation(KvRequest.Admin request) {
+        if (request instanceof KvRequest.Split) {
+            return AdminOperation.ADMIN_SPLIT;
+        }
+        if (request instanceof KvRequest.Unsplit) {
+            return AdminOperation.ADMIN_UNSPLIT;
+        }
+        throw InvariantViolation.noCase(request);
     }
 
     /** Why the tenant may not make the request; empty when it may. */

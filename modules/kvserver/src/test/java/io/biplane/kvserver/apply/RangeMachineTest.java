@@ -59,6 +59,7 @@ class RangeMachineTest {
         return RangeMachine.at(
                 new RangeState(new AppliedState(10, 5, 0, 0), DESCRIPTOR, Optional.empty()),
                 engine,
+                new NodeId(1),
                 () -> RecordFormat.NEWEST,
                 checksLeaseSequence);
     }
@@ -195,6 +196,7 @@ class RangeMachineTest {
         RangeMachine machine = RangeMachine.at(
                 RangeState.load(engine, RANGE, RecordFormat.NEWEST).orElseThrow(),
                 engine,
+                new NodeId(1),
                 () -> RecordFormat.NEWEST,
                 true);
         machine.apply(EntrySlice.of(entries));
@@ -205,7 +207,8 @@ class RangeMachineTest {
         disk.powerOff();
         RangeState lost = RangeState.load(engine, RANGE, RecordFormat.NEWEST).orElseThrow();
         assertThat(lost.applied().index()).isEqualTo(10);
-        RangeMachine again = RangeMachine.at(lost, engine, () -> RecordFormat.NEWEST, true);
+        RangeMachine again =
+                RangeMachine.at(lost, engine, new NodeId(1), () -> RecordFormat.NEWEST, true);
         // In other slices than before: only the order counts.
         again.apply(EntrySlice.of(entries.subList(0, 2)));
         again.apply(EntrySlice.of(entries.subList(2, 5)));

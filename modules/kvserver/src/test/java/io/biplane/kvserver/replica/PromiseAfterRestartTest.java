@@ -81,7 +81,9 @@ class PromiseAfterRestartTest {
             });
             simulation.runFor(1);
 
-            RaftCore core = StartUp.of(booted.get(0), SELF, promised()).start().core();
+            RaftCore core = StartUp.of(booted.get(0), SELF, ReplicaOrigin.STORED, promised())
+                    .start()
+                    .core();
             assertThat(wouldVoteFor(core, OTHER)).isFalse();
             core.tick(KvCluster.SECONDS * 60);
             assertThat(core.hasWrite()).as("whether the promise is taken back").isFalse();
@@ -142,6 +144,7 @@ class PromiseAfterRestartTest {
                         new ProcessIds(new NodeId(2), 2),
                         services,
                         engine,
+                        new StoreSpans(),
                         views,
                         ReplicaSettings.of(config, KvCostModel.defaults(), SpanConfigs.NONE),
                         new ReplicaNode.Ports(

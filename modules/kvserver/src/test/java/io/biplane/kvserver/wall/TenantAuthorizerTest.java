@@ -80,11 +80,36 @@ class TenantAuthorizerTest {
         }
         // A new kind of request must be added to this test.
         for (Class<?> kind : KvRequest.class.getPermittedSubclasses()) {
-            assertThat(kinds).contains(kind.getSimpleName());
+            assertThat(kind == KvRequest.Admin.class || kinds.contains(kind.getSimpleName()))
+                    .as(kind.getName())
+                    .isTrue();
         }
         for (KvRequest request : requestsAt(inside)) {
             assertThat(TenantAuthorizer.refusal(batch(THREE, request), SERVED)).isEmpty();
         }
+    }
+
+    private static List<KvRequest> adminRequestsAt(Key key) {
+        return List.of(new KvRequest.Split(key, Timestamp.MAX), new KvRequest.Unsplit(key));
+    }
+
+    @Test
+    void an_admin_request_needs_a_key_of_the_tenant_and_its_capability() {
+        Key inside = TenantKeys.table(THREE, 104);
+        assertThat(adminRequestsAt(inside))
+                .hasOnlyElementsOfTypes(KvRequest.Admin.class.getPermittedSubclasses())
+                .hasSameSizeAs(KvRequest.Admin.class.getPermittedSubclasses());
+        for (KvRequest request : adminRequestsAt(TenantKeys.table(new TenantId(4), 104))) {
+            assertThat(TenantAuthorizer.refusal(batch(THREE, request), SERVED).orElseThrow())
+                    .contains("not fully contained");
+        }
+        assertThat(TenantAuthorizer.refusal(
+                        batch(THREE, new KvRequest.Split(inside, Timestamp.MAX)), SERVED))
+                .isEmpty();
+        TenantDirectory external = SERVED.with(THREE, TenantAccess.of(ServiceMode.EXTERNAL));
+        assertThat(TenantAuthorizer.refusal(batch(THREE, new KvRequest.Unsplit(inside)), external)
+                        .orElseThrow())
+                .contains("can_admin_unsplit");
     }
 
     @Test
