@@ -24,6 +24,7 @@ statement
     | createIndex
     | dropIndex
     | showTables
+    | databaseStatement
     | transaction
     | virtualCluster
     | clusterSetting
@@ -65,7 +66,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | DATABASE | DATABASES | USE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -172,6 +173,15 @@ showTables
     | SHOW CREATE TABLE? tableName
     | SHOW COLUMNS FROM tableName
     ;
+
+databaseStatement
+    : CREATE DATABASE (IF NOT EXISTS)? name WITH? databaseOption*
+    | DROP DATABASE (IF EXISTS)? name (CASCADE | RESTRICT)?
+    | SHOW DATABASES
+    | USE name
+    ;
+
+databaseOption : name LIMIT? EQ? settingValue ;
 
 // ---- session ----
 
@@ -394,11 +404,13 @@ nonReserved
     | RENAME | REPEATABLE | RESET | RESTRICT | REVOKE | ROLE | ROLES | ROLLBACK | ROW | ROWS | SERIALIZABLE | SERVICE
     | SESSION | SET | SETTING | SETTINGS | SHARE | SHARED | SHOW | START | STOP | STORING | SYMMETRIC | TABLES
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
+    | DATABASE | DATABASES | USE
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
     ;
 
 // ---- tokens ----
 
+DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 ABORT : 'abort' ; ALL : 'all' ; ALTER : 'alter' ; ANALYZE : 'analyze' ; AND : 'and' ;

@@ -42,6 +42,15 @@ public interface ControlPlane {
         return Promise.ready(true);
     }
 
+    /**
+     * Fails with 42501 unless the session's user is a member of admin. By default it is.
+     *
+     * @param tag of the statement, for the message
+     */
+    default Promise<Boolean> checkAdmin(String tag) {
+        return Promise.ready(true);
+    }
+
     /** Throws 42501 if the session may not change tables. By default it may. */
     default void checkSchemaChange() {}
 }

@@ -26,8 +26,8 @@ public sealed interface Expr {
     /** {@code hexDigits} in lower case, an even number of them. */
     record BytesLiteral(String hexDigits, int position) implements Literal {}
 
-    /** {@code table} is the qualifier directly before the column. */
-    record ColumnName(Optional<String> table, String column, int position) implements Expr {}
+    /** {@code qualifiers} end with the table, after its database or schema or both. */
+    record ColumnName(List<String> qualifiers, String column, int position) implements Expr {}
 
     /** {@code $number}, from 1. */
     record Placeholder(int number, int position) implements Expr {}

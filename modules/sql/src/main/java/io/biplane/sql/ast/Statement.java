@@ -109,8 +109,32 @@ public sealed interface Statement
 
     record DropTable(boolean isIfExists, List<TableName> names) implements Schema {}
 
-    enum ShowTables implements Schema {
-        SHOW_TABLES
+    /** @param from a database, a schema, or both */
+    record ShowTables(Optional<TableName> from) implements Schema {}
+
+    /** Creates or drops a database. Only members of admin may run it. */
+    sealed interface DatabaseChange extends Schema {
+        /** The command tag. */
+        default String tag() {
+            return this instanceof CreateDatabase ? "CREATE DATABASE" : "DROP DATABASE";
+        }
+    }
+
+    record CreateDatabase(boolean isIfNotExists, Name name) implements DatabaseChange {}
+
+    record DropDatabase(boolean isIfExists, Name name, DropBehavior behavior)
+            implements DatabaseChange {}
+
+    /** What happens to the tables of a dropped database. */
+    enum DropBehavior {
+        /** As CASCADE, unless {@code sql_safe_updates} is on. */
+        DEFAULT,
+        CASCADE,
+        RESTRICT
+    }
+
+    enum ShowDatabases implements Schema {
+        SHOW_DATABASES
     }
 
     record ShowCreateTable(TableName name) implements Schema {}

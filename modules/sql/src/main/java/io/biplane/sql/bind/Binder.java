@@ -5,6 +5,7 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -35,6 +36,8 @@ public final class Binder {
     private Binder() {}
 
     /**
+     * Binds in {@code defaultdb}.
+     *
      * @param parameterCount highest placeholder in the text
      * @param declared types the client declared for the first placeholders, UNKNOWN where it did
      *     not
@@ -44,13 +47,20 @@ public final class Binder {
             CatalogSnapshot catalog,
             int parameterCount,
             List<SqlType> declared) {
-        return bind(statement, catalog, new Parameters(parameterCount, declared));
+        return bind(
+                statement,
+                catalog,
+                DatabaseDescriptor.DEFAULT.name(),
+                new Parameters(parameterCount, declared));
     }
 
-    /** The same with {@code parameters}, none of which is settled yet. */
+    /** The same in {@code database}, with {@code parameters}, none of which is settled yet. */
     public static Result bind(
-            Statement.Plannable statement, CatalogSnapshot catalog, Parameters parameters) {
-        BindingContext context = BindingContext.of(catalog, parameters);
+            Statement.Plannable statement,
+            CatalogSnapshot catalog,
+            String database,
+            Parameters parameters) {
+        BindingContext context = BindingContext.of(catalog, database, parameters);
         BoundStatement bound = bind(statement, context);
         return new Result(bound, tables(context, parameters.need()), parameters.settled());
     }
@@ -100,7 +110,7 @@ public final class Binder {
     }
 
     private static Scalar indexPredicate(TableDescriptor table, Expr expr, Parameters parameters) {
-        Scope scope = Scope.of(table, table.name());
+        Scope scope = Scope.of(table, List.of("public"), table.name());
         AggregateCollector aggregates = AggregateCollector.none("index predicates");
         return new ExprBinder(scope, parameters, aggregates).condition(expr, "WHERE");
     }

@@ -32,11 +32,13 @@ final class BindingContext {
     /** Of the whole statement: the tables found so far and the last id of a common table. */
     private static final class Shared {
         private final CatalogSnapshot catalog;
+        private final String database;
         private final Parameters parameters;
         private final List<TableDescriptor> tables = new ArrayList<>();
         private int lastId;
 
-        Shared(CatalogSnapshot catalog, Parameters parameters) {
+        Shared(CatalogSnapshot catalog, String database, Parameters parameters) {
+            this.database = database;
             this.catalog = catalog;
             this.parameters = parameters;
         }
@@ -55,8 +57,9 @@ final class BindingContext {
         this.depth = depth;
     }
 
-    static BindingContext of(CatalogSnapshot catalog, Parameters parameters) {
-        return new BindingContext(new Shared(catalog, parameters), Optional.empty(), List.of(), 0);
+    static BindingContext of(CatalogSnapshot catalog, String database, Parameters parameters) {
+        return new BindingContext(
+                new Shared(catalog, database, parameters), Optional.empty(), List.of(), 0);
     }
 
     Parameters parameters() {
@@ -126,6 +129,12 @@ final class BindingContext {
         return Optional.empty();
     }
 
+    /** The database and the schema of the table {@code name}. */
+    List<String> path(TableName name) {
+        TableNames.Schema schema = TableNames.schemaOf(name, shared.database);
+        return List.of(schema.database(), schema.name());
+    }
+
     /** The stored table {@code name} means; 42P01 if there is none. */
     TableDescriptor table(TableName name) {
         if (shared.tables.size() >= TABLES_MAX) {
@@ -134,7 +143,7 @@ final class BindingContext {
                     "more than " + TABLES_MAX + " tables in one statement",
                     name.position());
         }
-        TableDescriptor table = TableNames.resolve(shared.catalog, name);
+        TableDescriptor table = TableNames.resolve(shared.catalog, shared.database, name);
         shared.tables.add(table);
         return table;
     }

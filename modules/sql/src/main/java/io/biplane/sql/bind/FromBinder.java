@@ -75,10 +75,10 @@ final class FromBinder {
     /** One stored table under its alias; 42P01 if there is none of that name. */
     Bound table(Query.TableName name, Optional<Query.Alias> alias) {
         TableDescriptor table = context.table(name);
-        Scope scope = Scope.of(table, alias.map(Query.Alias::name).orElse(name.table()));
-        if (alias.isPresent()) {
-            scope = scope.renamed(alias.get(), name.position());
-        }
+        Scope scope = alias.isPresent()
+                ? Scope.of(table, List.of(), alias.get().name())
+                        .renamed(alias.get(), name.position())
+                : Scope.of(table, context.path(name), name.table());
         return new Bound(new Rel.Table(table), scope.within(context.frame()));
     }
 
@@ -99,7 +99,7 @@ final class FromBinder {
         Optional<TableDescriptor> view = CatalogTables.ofFunction(call.name());
         if (view.isPresent() && call.arguments().isEmpty() && !function.hasOrdinality()) {
             String shown = function.alias().map(Query.Alias::name).orElse(call.name());
-            return new Bound(new Rel.Table(view.get()), Scope.of(view.get(), shown));
+            return new Bound(new Rel.Table(view.get()), Scope.of(view.get(), List.of(), shown));
         }
         ExprBinder exprs = new ExprBinder(
                 within.emptyScope(), within, AggregateCollector.none("functions in FROM"));
@@ -194,7 +194,7 @@ final class FromBinder {
 
     /** The column of one side that USING names. */
     private static Scalar.Column using(Query.Name name, Scope scope, String side) {
-        return scope.own(new Expr.ColumnName(Optional.empty(), name.text(), name.position()))
+        return scope.own(new Expr.ColumnName(List.of(), name.text(), name.position()))
                 .orElseThrow(() -> undefined(name, side));
     }
 

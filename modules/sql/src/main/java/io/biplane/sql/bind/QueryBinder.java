@@ -263,7 +263,7 @@ final class QueryBinder {
             }
             return number - 1;
         }
-        if (expr instanceof Expr.ColumnName name && name.table().isEmpty()) {
+        if (expr instanceof Expr.ColumnName name && name.qualifiers().isEmpty()) {
             int index = outputIndex(name);
             if (index >= 0) {
                 return index;

@@ -23,10 +23,21 @@ import java.util.stream.Stream;
 final class Scope {
     static final Scope EMPTY = new Scope(List.of(), Optional.empty());
 
-    /** @param isHidden not part of {@code *} */
-    record Entry(String table, String name, SqlType type, boolean isHidden) {
+    /**
+     * One column.
+     *
+     * @param path the database and schema of its table; empty if {@code table} is an alias
+     * @param isHidden not part of {@code *}
+     */
+    record Entry(List<String> path, String table, String name, SqlType type, boolean isHidden) {
         Entry named(String newName) {
-            return new Entry(table, newName, type, isHidden);
+            return new Entry(path, table, newName, type, isHidden);
+        }
+
+        /** Whether no qualifiers can distinguish its table from that of {@code other}. */
+        boolean hasTableNameOf(Entry other) {
+            return table.equals(other.table)
+                    && (path.isEmpty() || other.path.isEmpty() || path.equals(other.path));
         }
     }
 
@@ -52,10 +63,11 @@ final class Scope {
         this.frame = frame;
     }
 
-    static Scope of(TableDescriptor table, String alias) {
+    static Scope of(TableDescriptor table, List<String> path, String alias) {
         List<Entry> entries = new ArrayList<>(table.columns().size());
         for (ColumnDescriptor column : table.columns()) {
-            entries.add(new Entry(alias, column.name(), column.type().base(), column.isHidden()));
+            entries.add(
+                    new Entry(path, alias, column.name(), column.type().base(), column.isHidden()));
         }
         return new Scope(entries, Optional.empty());
     }
@@ -63,7 +75,7 @@ final class Scope {
     /** The columns of a query; {@code table} is empty if it has no name. */
     static Scope of(List<Output> outputs, String table) {
         List<Entry> entries = new ArrayList<>(outputs.size());
-        outputs.forEach(o -> entries.add(new Entry(table, o.name(), o.type(), false)));
+        outputs.forEach(o -> entries.add(new Entry(List.of(), table, o.name(), o.type(), false)));
         return new Scope(entries, Optional.empty());
     }
 
@@ -98,8 +110,7 @@ final class Scope {
     /** This scope's columns, then {@code right}'s; the table names must differ (42712). */
     Scope join(Scope right) {
         for (Entry entry : right.entries) {
-            if (!entry.table().isEmpty()
-                    && entries.stream().anyMatch(e -> e.table().equals(entry.table()))) {
+            if (!entry.table().isEmpty() && entries.stream().anyMatch(entry::hasTableNameOf)) {
                 throw new SqlException(
                         SqlState.DUPLICATE_ALIAS,
                         "source name \"" + entry.table()
@@ -144,7 +155,7 @@ final class Scope {
         if (own.isPresent()) {
             return Optional.of(own.get());
         }
-        boolean isTableHere = name.table().isPresent() && hasTable(name.table());
+        boolean isTableHere = !name.qualifiers().isEmpty() && hasTable(name.qualifiers());
         return isTableHere
                 ? Optional.empty()
                 : frame.flatMap(border -> border.outer().find(name).map(border::pass));
@@ -155,11 +166,11 @@ final class Scope {
         int found = -1;
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            if (!entry.name().equals(name.column()) || !isOf(entry, name.table())) {
+            if (!entry.name().equals(name.column()) || !isOf(entry, name.qualifiers())) {
                 continue;
             }
             boolean isMergedByUsing = found >= 0
-                    && name.table().isEmpty()
+                    && name.qualifiers().isEmpty()
                     && !starred.contains(i)
                     && starred.contains(found);
             if (found >= 0 && !isMergedByUsing) {
@@ -173,33 +184,48 @@ final class Scope {
         return found < 0 ? Optional.empty() : Optional.of(column(found));
     }
 
-    private boolean hasTable(Optional<String> table) {
+    private boolean hasTable(List<String> table) {
         return entries.stream().anyMatch(e -> isOf(e, table));
     }
 
     /** Whether a table of that name is in this query or one around it. */
-    private boolean seesTable(Optional<String> table) {
+    private boolean seesTable(List<String> table) {
         return table.isEmpty()
                 || hasTable(table)
                 || frame.map(border -> border.outer().seesTable(table)).orElse(false);
     }
 
     private SqlException undefined(Expr.ColumnName name) {
-        String full = name.table().map(table -> table + ".").orElse("") + name.column();
-        return seesTable(name.table())
+        String prefix = String.join(".", name.qualifiers());
+        String full = (prefix.isEmpty() ? "" : prefix + ".") + name.column();
+        return seesTable(name.qualifiers())
                 ? new SqlException(
                         SqlState.UNDEFINED_COLUMN,
                         "column \"" + full + "\" does not exist",
                         name.position())
                 : new SqlException(
                         SqlState.UNDEFINED_TABLE,
-                        "no data source matches prefix: " + name.table().orElse(""),
+                        "no data source matches prefix: " + prefix,
                         name.position());
     }
 
     /** The columns {@code star} stands for. */
     List<Scalar.Column> expand(Query.Star star) {
-        if (star.table().isPresent() && !hasTable(star.table())) {
+        List<String> table = star.table().stream().toList();
+        long sourceCount = table.isEmpty()
+                ? 1
+                : entries.stream()
+                        .filter(entry -> isOf(entry, table))
+                        .map(Entry::path)
+                        .distinct()
+                        .count();
+        if (sourceCount > 1) {
+            throw new SqlException(
+                    SqlState.AMBIGUOUS_ALIAS,
+                    "ambiguous source name: \"" + table.get(0) + "\"",
+                    star.position());
+        }
+        if (sourceCount == 0) {
             throw new SqlException(
                     SqlState.UNDEFINED_TABLE,
                     "no data source matches pattern: " + star.table().orElse("") + ".*",
@@ -214,13 +240,20 @@ final class Scope {
         Stream<Integer> places = star.table().isEmpty()
                 ? starred.stream()
                 : IntStream.range(0, width())
-                        .filter(i -> isOf(entries.get(i), star.table())
-                                && !entries.get(i).isHidden())
+                        .filter(i ->
+                                isOf(entries.get(i), table) && !entries.get(i).isHidden())
                         .boxed();
         return places.map(this::column).toList();
     }
 
-    private static boolean isOf(Entry entry, Optional<String> table) {
-        return table.isEmpty() || entry.table().equals(table.get());
+    private static boolean isOf(Entry entry, List<String> qualifiers) {
+        if (qualifiers.isEmpty()) {
+            return true;
+        }
+        List<String> path = qualifiers.subList(0, qualifiers.size() - 1);
+        return entry.table().equals(qualifiers.get(path.size()))
+                && (path.size() < 2
+                        ? entry.path().containsAll(path)
+                        : entry.path().equals(path));
     }
 }

@@ -22,7 +22,7 @@ public final class CatalogKeys {
 
     private CatalogKeys() {}
 
-    /** The descriptor of one table: what writers guard. */
+    /** The descriptor of a table, which writers guard, or of a database. */
     public static Key descriptor(Key tenantPrefix, long tableId) {
         return KeyEncoding.int8PrimaryKey(tenantPrefix, DESCRIPTOR_TABLE_ID, tableId);
     }
@@ -46,10 +46,26 @@ public final class CatalogKeys {
                 descriptors(tenantPrefix).end());
     }
 
-    /** The id of the table called {@code name}. */
-    public static Key namespace(Key tenantPrefix, String name) {
+    /**
+     * The id of the table called {@code name}. The key holds the database's name rather than its
+     * id, so that the entry of a dropped table is also found in a re-created database.
+     */
+    public static Key namespace(Key tenantPrefix, QualifiedName name) {
         return KeyEncoding.primaryKey(
-                tenantPrefix, NAMESPACE_TABLE_ID, List.of(SqlType.STRING), List.of(name));
+                tenantPrefix,
+                NAMESPACE_TABLE_ID,
+                List.of(SqlType.STRING, SqlType.STRING),
+                List.of(name.database(), name.table()));
+    }
+
+    /** The id of the database called {@code name}. No table has an empty name. */
+    public static Key databaseNamespace(Key tenantPrefix, String name) {
+        return namespace(tenantPrefix, new QualifiedName(name, ""));
+    }
+
+    /** The next free database id. */
+    public static Key nextDatabaseId(Key tenantPrefix) {
+        return KeyEncoding.int8PrimaryKey(tenantPrefix, ID_SEQUENCE_TABLE_ID, 1);
     }
 
     /** The next free table id. */

@@ -13,6 +13,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,16 +29,22 @@ public final class DescriptorCodec {
     private static final int FORMAT_WITH_PREDICATES = 3;
     /** The same, each index with whether queries may use it: while one is made or dropped. */
     private static final int FORMAT_WITH_STATES = 4;
+    /** The same, then the id of its database. The earlier formats mean {@code defaultdb}. */
+    private static final int FORMAT_WITH_DATABASE = 5;
+    /** A database: its name. */
+    private static final int FORMAT_OF_DATABASE = 6;
+    /** A built-in database that was dropped. */
+    private static final int FORMAT_OF_DROPPED_DATABASE = 7;
 
     private static final int VERSION_AT = 1 + Long.BYTES;
+    private static final int NAME_AT = VERSION_AT + Long.BYTES;
 
     private DescriptorCodec() {}
 
     public static byte[] encode(TableDescriptor table) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            boolean hasIndexes = table.nextIndexId() > KeyEncoding.PRIMARY_INDEX_ID + 1;
-            int format = !hasIndexes ? FORMAT : formatOfIndexes(table);
+            int format = formatOf(table);
             out.writeByte(format);
             out.writeLong(table.id());
             out.writeLong(table.version());
@@ -50,8 +57,11 @@ public final class DescriptorCodec {
             for (int ordinal : table.keyOrdinals()) {
                 out.writeShort(ordinal);
             }
-            if (hasIndexes) {
+            if (format >= FORMAT_WITH_INDEXES) {
                 writeIndexes(out, table, format);
+            }
+            if (format >= FORMAT_WITH_DATABASE) {
+                out.writeLong(table.databaseId());
             }
         } catch (IOException impossible) {
             throw new InvariantViolation("writing to memory failed: " + impossible);
@@ -59,7 +69,53 @@ public final class DescriptorCodec {
         return bytes.toByteArray();
     }
 
-    private static int formatOfIndexes(TableDescriptor table) {
+    public static byte[] encode(DatabaseDescriptor database) {
+        return encode(FORMAT_OF_DATABASE, database);
+    }
+
+    /** The row that hides a built-in database. */
+    public static byte[] encodeDropped(DatabaseDescriptor database) {
+        return encode(FORMAT_OF_DROPPED_DATABASE, database);
+    }
+
+    private static byte[] encode(int format, DatabaseDescriptor database) {
+        byte[] name = database.name().getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(NAME_AT + name.length)
+                .put((byte) format)
+                .putLong(database.id())
+                .putLong(1)
+                .put(name)
+                .array();
+    }
+
+    /** The catalog that the values of all descriptor rows describe; fails with XX001. */
+    public static CatalogSnapshot catalog(List<byte[]> values) {
+        List<DatabaseDescriptor> databases = new ArrayList<>(DatabaseDescriptor.BUILT_IN);
+        List<TableDescriptor> tables = new ArrayList<>();
+        for (byte[] value : values) {
+            switch (format(value)) {
+                case FORMAT_OF_DATABASE -> databases.add(database(value));
+                case FORMAT_OF_DROPPED_DATABASE -> databases.remove(database(value));
+                default -> tables.add(decode(value));
+            }
+        }
+        return new CatalogSnapshot(databases, tables);
+    }
+
+    private static DatabaseDescriptor database(byte[] bytes) {
+        return new DatabaseDescriptor(
+                ByteBuffer.wrap(bytes).getLong(1),
+                new String(bytes, NAME_AT, bytes.length - NAME_AT, StandardCharsets.UTF_8));
+    }
+
+    /** The earliest format that can hold {@code table}. */
+    private static int formatOf(TableDescriptor table) {
+        if (table.databaseId() != DatabaseDescriptor.DEFAULT.id()) {
+            return FORMAT_WITH_DATABASE;
+        }
+        if (table.nextIndexId() == KeyEncoding.PRIMARY_INDEX_ID + 1) {
+            return FORMAT;
+        }
         if (!table.indexes().stream().allMatch(IndexDescriptor::isReadable)) {
             return FORMAT_WITH_STATES;
         }
@@ -144,11 +200,11 @@ public final class DescriptorCodec {
         writeText(out, column.defaultSql());
     }
 
-    /** The descriptor in {@code bytes}; fails with XX001 when they hold none. */
+    /** The table in {@code bytes}; fails with XX001 when they hold none. */
     public static TableDescriptor decode(byte[] bytes) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
-            checkFormat(format);
+            checkFormat(format, FORMAT_WITH_DATABASE);
             long id = in.readLong();
             long version = in.readLong();
             String name = in.readUTF();
@@ -166,8 +222,12 @@ public final class DescriptorCodec {
                 return new TableDescriptor(id, version, name, columns, keyOrdinals);
             }
             long nextIndexId = in.readLong();
+            List<IndexDescriptor> indexes = readIndexes(in, format);
+            long databaseId = format >= FORMAT_WITH_DATABASE
+                    ? in.readLong()
+                    : DatabaseDescriptor.DEFAULT.id();
             return new TableDescriptor(
-                    id, version, name, columns, keyOrdinals, readIndexes(in, format), nextIndexId);
+                    id, version, databaseId, name, columns, keyOrdinals, indexes, nextIndexId);
         } catch (IOException | IllegalArgumentException malformed) {
             throw damaged(malformed.toString());
         }
@@ -175,15 +235,21 @@ public final class DescriptorCodec {
 
     /** The version of the descriptor in {@code bytes}; fails with XX001 when they hold none. */
     public static long version(byte[] bytes) {
-        if (bytes.length < VERSION_AT + Long.BYTES) {
-            throw damaged(bytes.length + " bytes");
-        }
-        checkFormat(bytes[0]);
+        format(bytes);
         return ByteBuffer.wrap(bytes).getLong(VERSION_AT);
     }
 
-    private static void checkFormat(int format) {
-        if (format < FORMAT || format > FORMAT_WITH_STATES) {
+    /** Fails unless {@code bytes} begin with a known format, an id and a version. */
+    private static int format(byte[] bytes) {
+        if (bytes.length < NAME_AT) {
+            throw damaged(bytes.length + " bytes");
+        }
+        checkFormat(bytes[0], FORMAT_OF_DROPPED_DATABASE);
+        return bytes[0];
+    }
+
+    private static void checkFormat(int format, int last) {
+        if (format < FORMAT || format > last) {
             throw damaged("unknown format");
         }
     }

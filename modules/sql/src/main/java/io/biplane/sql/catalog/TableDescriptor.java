@@ -12,6 +12,7 @@ import java.util.OptionalInt;
  *
  * @param id unique in the virtual cluster, never reused
  * @param version counts schema changes, from 1
+ * @param databaseId of its database; for a system table, of the database that its rows describe
  * @param keyOrdinals positions in {@code columns} of the primary key's columns, in key order, at
  *     least one
  * @param indexes beside the primary one
@@ -20,25 +21,43 @@ import java.util.OptionalInt;
 public record TableDescriptor(
         long id,
         long version,
+        long databaseId,
         String name,
         List<ColumnDescriptor> columns,
         List<Integer> keyOrdinals,
         List<IndexDescriptor> indexes,
         long nextIndexId) {
+    /** The {@link #databaseId} of a system table whose rows do not depend on a database. */
+    public static final long NO_DATABASE = 0;
+
     public TableDescriptor {
         columns = List.copyOf(columns);
         keyOrdinals = List.copyOf(keyOrdinals);
         indexes = List.copyOf(indexes);
     }
 
-    /** A table without secondary indexes. */
+    /** A table of {@code defaultdb} without secondary indexes. */
     public TableDescriptor(
             long id,
             long version,
             String name,
             List<ColumnDescriptor> columns,
             List<Integer> keyOrdinals) {
-        this(id, version, name, columns, keyOrdinals, List.of(), KeyEncoding.PRIMARY_INDEX_ID + 1);
+        this(
+                id,
+                version,
+                DatabaseDescriptor.DEFAULT.id(),
+                name,
+                columns,
+                keyOrdinals,
+                List.of(),
+                KeyEncoding.PRIMARY_INDEX_ID + 1);
+    }
+
+    /** The same table in another database. */
+    public TableDescriptor in(long newDatabaseId) {
+        return new TableDescriptor(
+                id, version, newDatabaseId, name, columns, keyOrdinals, indexes, nextIndexId);
     }
 
     /**
@@ -54,7 +73,7 @@ public record TableDescriptor(
         List<IndexDescriptor> more = new ArrayList<>(indexes);
         more.add(index);
         return new TableDescriptor(
-                id, version + 1, name, columns, keyOrdinals, more, nextIndexId + 1);
+                id, version + 1, databaseId, name, columns, keyOrdinals, more, nextIndexId + 1);
     }
 
     /** The next version, with {@code index} in place of the one that has its id. */
@@ -62,14 +81,15 @@ public record TableDescriptor(
         List<IndexDescriptor> changed = new ArrayList<>(indexes);
         changed.replaceAll(old -> old.id() == index.id() ? index : old);
         return new TableDescriptor(
-                id, version + 1, name, columns, keyOrdinals, changed, nextIndexId);
+                id, version + 1, databaseId, name, columns, keyOrdinals, changed, nextIndexId);
     }
 
     /** The next version, without the index called {@code indexName}. */
     public TableDescriptor without(String indexName) {
         List<IndexDescriptor> fewer = new ArrayList<>(indexes);
         fewer.removeIf(index -> index.name().equals(indexName));
-        return new TableDescriptor(id, version + 1, name, columns, keyOrdinals, fewer, nextIndexId);
+        return new TableDescriptor(
+                id, version + 1, databaseId, name, columns, keyOrdinals, fewer, nextIndexId);
     }
 
     public Optional<IndexDescriptor> index(String indexName) {

@@ -1,12 +1,12 @@
 /**
- * What tables exist: descriptors, and an immutable snapshot of them.
+ * Which databases and tables exist: descriptors, and an immutable snapshot of them.
  *
  * <p>Entry types: {@link io.biplane.sql.catalog.CatalogSnapshot} and
  * {@link io.biplane.sql.catalog.TableDescriptor}. Reading and writing them is in
  * {@code io.biplane.sql.ddl}.
  *
- * <p>Leaves out: databases and schemas other than {@code defaultdb.public}, constraints other than
- * NOT NULL and uniqueness, virtual tables, grants.
+ * <p>Leaves out: schemas other than {@code public}, constraints other than NOT NULL and uniqueness,
+ * virtual tables, grants.
  *
  * <p>Invariants: a descriptor never changes, a schema change makes a new version or a new id; ids
  * are never used again; every table has a primary key (a hidden {@code rowid} if none was written).
@@ -25,6 +25,9 @@
  * unleasable before it commits, and waits for all leases. From its commit on, no server accepts a
  * write to the old table. If it does not commit, the marker stays until the table is dropped, and
  * costs each writing transaction one read: another such transaction may depend on it.
+ *
+ * <p>Database descriptors lie among those of tables, so the same poll and lease cover them.
+ * Dropping a database drops its tables in the same transaction, so writers guard tables only.
  *
  * <p>Thread and time: immutable values; no clock.
  *

@@ -19,6 +19,7 @@ final class TableCodec {
     static void write(TableDescriptor table, PlanWriter out) {
         out.number(table.id())
                 .number(table.version())
+                .number(table.databaseId())
                 .text(table.name())
                 .list(table.columns(), TableCodec::write)
                 .list(table.keyOrdinals(), (ordinal, to) -> to.number(ordinal))
@@ -28,6 +29,7 @@ final class TableCodec {
 
     static TableDescriptor read(PlanReader in) {
         TableDescriptor table = new TableDescriptor(
+                in.longNumber(),
                 in.longNumber(),
                 in.longNumber(),
                 in.text(),

@@ -4,8 +4,10 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -26,9 +28,16 @@ public final class CatalogStore {
     /** Our choice: each SQL server reads all descriptors in one batch, every second. */
     public static final int TABLES_MAX = 10_000;
 
+    /** Our choice, for the same reason. */
+    public static final int DATABASES_MAX = 1_000;
+
+    /** Most rows among the descriptors: a dropped built-in database keeps one. */
+    public static final int DESCRIPTORS_MAX =
+            TABLES_MAX + DATABASES_MAX + DatabaseDescriptor.BUILT_IN.size();
+
     private static final int PAGE_ROWS = 1_000;
 
-    /** In the namespace, in place of a table id: the last table of that name was dropped. */
+    /** In the namespace, in place of an id: the last object of that name was dropped. */
     private static final long DROPPED = 0;
 
     private final Key tenantPrefix;
@@ -37,20 +46,20 @@ public final class CatalogStore {
         this.tenantPrefix = tenantPrefix;
     }
 
-    /** All tables as {@code transaction} sees them. */
+    /** All databases and tables as {@code transaction} sees them. */
     Promise<CatalogSnapshot> load(KvTransaction transaction) {
         return loadFrom(transaction, CatalogKeys.descriptors(tenantPrefix), new ArrayList<>());
     }
 
     private Promise<CatalogSnapshot> loadFrom(
-            KvTransaction transaction, Span span, List<TableDescriptor> tables) {
+            KvTransaction transaction, Span span, List<byte[]> values) {
         return transaction.scan(span, PAGE_ROWS, false).flatMap(page -> {
             for (ScanPage.Pair row : page.rows()) {
-                tables.add(DescriptorCodec.decode(row.value()));
+                values.add(row.value());
             }
             return page.resume().isPresent()
-                    ? loadFrom(transaction, page.resume().get(), tables)
-                    : Promise.ready(new CatalogSnapshot(tables));
+                    ? loadFrom(transaction, page.resume().get(), values)
+                    : Promise.ready(DescriptorCodec.catalog(values));
         });
     }
 
@@ -72,32 +81,49 @@ public final class CatalogStore {
     /**
      * What the namespace holds for a name.
      *
+     * @param databaseId of the database in the name, if it exists
      * @param tableId of the table that has the name
      * @param mayBeLeased whether another transaction has dropped a table of that name
      */
-    record NameEntry(Optional<Long> tableId, boolean mayBeLeased) {}
+    record NameEntry(Optional<Long> databaseId, Optional<Long> tableId, boolean mayBeLeased) {}
 
-    Promise<NameEntry> name(KvTransaction transaction, String name) {
-        Key key = CatalogKeys.namespace(tenantPrefix, name);
-        return transaction.get(List.of(key)).map(values -> {
-            Optional<Long> id = values.get(0).map(CatalogStore::number);
+    /** Also reads the database's entry, so the commit conflicts with a DROP DATABASE. */
+    Promise<NameEntry> name(KvTransaction transaction, QualifiedName name) {
+        Key database = CatalogKeys.databaseNamespace(tenantPrefix, name.database());
+        Key table = CatalogKeys.namespace(tenantPrefix, name);
+        return transaction.get(List.of(database, table)).map(values -> {
+            Optional<Long> databaseId = values.get(0)
+                    .map(CatalogStore::number)
+                    .or(() -> CatalogSnapshot.INITIAL
+                            .database(name.database())
+                            .map(DatabaseDescriptor::id))
+                    .filter(id -> id != DROPPED);
+            Optional<Long> id = values.get(1).map(CatalogStore::number);
             return id.equals(Optional.of(DROPPED))
-                    ? new NameEntry(Optional.empty(), !transaction.buffersValueIn(Span.of(key)))
-                    : new NameEntry(id, false);
+                    ? new NameEntry(
+                            databaseId,
+                            Optional.empty(),
+                            !transaction.buffersValueIn(Span.of(table)))
+                    : new NameEntry(databaseId, id, false);
         });
     }
 
     /** Takes the next table id; fails with 54000 if there are {@link #TABLES_MAX} tables. */
     Promise<Long> allocateId(KvTransaction transaction) {
         Key counter = CatalogKeys.nextTableId(tenantPrefix);
-        return transaction.get(List.of(counter)).flatMap(values -> {
-            long id =
-                    values.get(0).map(CatalogStore::number).orElse(KeyEncoding.FIRST_USER_TABLE_ID);
-            transaction.put(counter, bytes(id + 1));
+        return next(transaction, counter, KeyEncoding.FIRST_USER_TABLE_ID).flatMap(id -> {
             boolean mayBeFull = id - KeyEncoding.FIRST_USER_TABLE_ID >= TABLES_MAX;
             return mayBeFull
                     ? load(transaction).then(CatalogStore::checkRoom).map(catalog -> id)
                     : Promise.ready(id);
+        });
+    }
+
+    private static Promise<Long> next(KvTransaction transaction, Key counter, long first) {
+        return transaction.get(List.of(counter)).map(values -> {
+            long id = values.get(0).map(CatalogStore::number).orElse(first);
+            transaction.put(counter, bytes(id + 1));
+            return id;
         });
     }
 
@@ -111,8 +137,36 @@ public final class CatalogStore {
         }
     }
 
-    void create(KvTransaction transaction, TableDescriptor table) {
-        transaction.put(CatalogKeys.namespace(tenantPrefix, table.name()), bytes(table.id()));
+    /** Creates a database under the next database id. */
+    Promise<DatabaseDescriptor> createDatabase(KvTransaction transaction, String name) {
+        return next(
+                        transaction,
+                        CatalogKeys.nextDatabaseId(tenantPrefix),
+                        DatabaseDescriptor.FIRST_ID)
+                .map(id -> {
+                    DatabaseDescriptor database = new DatabaseDescriptor(id, name);
+                    transaction.put(CatalogKeys.databaseNamespace(tenantPrefix, name), bytes(id));
+                    transaction.put(
+                            CatalogKeys.descriptor(tenantPrefix, id),
+                            DescriptorCodec.encode(database));
+                    return database;
+                });
+    }
+
+    /** Drops a database whose tables {@code transaction} has dropped. */
+    void dropDatabase(KvTransaction transaction, DatabaseDescriptor database) {
+        transaction.put(
+                CatalogKeys.databaseNamespace(tenantPrefix, database.name()), bytes(DROPPED));
+        Key descriptor = CatalogKeys.descriptor(tenantPrefix, database.id());
+        if (database.isBuiltIn()) {
+            transaction.put(descriptor, DescriptorCodec.encodeDropped(database));
+        } else {
+            transaction.delete(descriptor);
+        }
+    }
+
+    void create(KvTransaction transaction, QualifiedName name, TableDescriptor table) {
+        transaction.put(CatalogKeys.namespace(tenantPrefix, name), bytes(table.id()));
         transaction.put(
                 CatalogKeys.descriptor(tenantPrefix, table.id()), DescriptorCodec.encode(table));
     }
@@ -162,7 +216,7 @@ public final class CatalogStore {
         });
     }
 
-    void drop(KvTransaction transaction, long tableId, String name) {
+    void drop(KvTransaction transaction, long tableId, QualifiedName name) {
         transaction.put(CatalogKeys.namespace(tenantPrefix, name), bytes(DROPPED));
         transaction.delete(CatalogKeys.descriptor(tenantPrefix, tableId));
         transaction.delete(CatalogKeys.unleasable(tenantPrefix, tableId));
@@ -174,7 +228,7 @@ public final class CatalogStore {
      *
      * @return whether any of the names belongs to a table
      */
-    public Promise<Boolean> markUnleasable(KvTransaction transaction, List<String> names) {
+    public Promise<Boolean> markUnleasable(KvTransaction transaction, List<QualifiedName> names) {
         List<Key> keys = names.stream()
                 .map(name -> CatalogKeys.namespace(tenantPrefix, name))
                 .toList();

@@ -12,7 +12,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
-import io.biplane.sql.types.style.TextSettings;
 
 import java.util.List;
 import java.util.Optional;
@@ -60,10 +59,11 @@ final class IndexStatements {
     }
 
     Promise<String> create(
-            Statement.CreateIndex create, KvTransaction transaction, TextSettings settings) {
+            Statement.CreateIndex create, KvTransaction transaction, SchemaSession session) {
         return store.load(transaction).flatMap(catalog -> {
-            TableDescriptor table =
-                    TableNames.changed(TableNames.resolve(catalog, create.table()), create.table());
+            TableDescriptor table = TableNames.changed(
+                    TableNames.resolve(catalog, session.database(), create.table()),
+                    create.table());
             Optional<IndexDescriptor> there =
                     create.index().name().flatMap(name -> table.index(name.text()));
             if (there.isPresent() && create.isIfNotExists()) {
@@ -72,17 +72,17 @@ final class IndexStatements {
                 there.filter(index -> !index.isReadable()).ifPresent(index -> adopt(table, index));
                 return Promise.ready("CREATE INDEX");
             }
-            TableDescriptor changed =
-                    IndexDefinitions.add(table, create.index(), looks.isEmpty(), settings);
+            TableDescriptor changed = IndexDefinitions.add(
+                    table, create.index(), looks.isEmpty(), session.settings());
             IndexDescriptor added = changed.indexes().get(changed.indexes().size() - 1);
             return change(transaction, table, changed, "CREATE INDEX")
                     .then(tag -> isHalfDone(changed, added, true));
         });
     }
 
-    Promise<String> drop(Statement.DropIndex drop, KvTransaction transaction) {
+    Promise<String> drop(Statement.DropIndex drop, KvTransaction transaction, String database) {
         return store.load(transaction).flatMap(catalog -> {
-            Optional<TableDescriptor> table = owner(catalog, drop);
+            Optional<TableDescriptor> table = owner(catalog, database, drop);
             if (table.isEmpty() && drop.isIfExists()) {
                 return Promise.ready("DROP INDEX");
             }
@@ -118,15 +118,20 @@ final class IndexStatements {
 
     /** The table with the index; 42702 if several have one of that name and none is meant. */
     private static Optional<TableDescriptor> owner(
-            CatalogSnapshot catalog, Statement.DropIndex drop) {
+            CatalogSnapshot catalog, String database, Statement.DropIndex drop) {
         Name index = drop.index();
         if (drop.table().isPresent()) {
-            TableDescriptor table = TableNames.resolve(catalog, drop.table().get());
+            TableDescriptor table =
+                    TableNames.resolve(catalog, database, drop.table().get());
             return Optional.of(table).filter(known -> known.index(index.text()).isPresent());
         }
-        List<TableDescriptor> owners = catalog.tables().stream()
-                .filter(table -> table.index(index.text()).isPresent())
-                .toList();
+        List<TableDescriptor> owners =
+                catalog
+                        .tables(TableNames.database(catalog, new Name(database, 0))
+                                .id())
+                        .stream()
+                        .filter(table -> table.index(index.text()).isPresent())
+                        .toList();
         if (owners.size() > 1) {
             throw SqlError.of(
                             SqlState.AMBIGUOUS_COLUMN,

@@ -12,10 +12,16 @@ import java.util.function.Supplier;
  * What a schema change needs from the session that runs it.
  *
  * @param settings by which constants in DEFAULT expressions and index predicates are parsed
+ * @param database the name of the current database, which may not exist
+ * @param isSafeUpdates the value of {@code sql_safe_updates}
  * @param searchPath the schemas of {@code search_path} that exist
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
  */
 @NullMarked
 public record SchemaSession(
-        TextSettings settings, List<String> searchPath, Supplier<Promise<?>> leaseWait) {}
+        TextSettings settings,
+        String database,
+        boolean isSafeUpdates,
+        List<String> searchPath,
+        Supplier<Promise<?>> leaseWait) {}

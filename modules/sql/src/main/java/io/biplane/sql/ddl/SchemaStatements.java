@@ -8,11 +8,13 @@ import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 
@@ -156,7 +158,8 @@ public final class SchemaStatements {
 
     /** Whether {@code statement} changes the catalog. */
     public static boolean isChange(Statement.Schema statement) {
-        return statement instanceof Statement.CreateTable
+        return statement instanceof Statement.DatabaseChange
+                || statement instanceof Statement.CreateTable
                 || statement instanceof Statement.DropTable
                 || statement instanceof Statement.CreateIndex
                 || statement instanceof Statement.DropIndex;
@@ -164,7 +167,8 @@ public final class SchemaStatements {
 
     /** Whether a change replaces or drops a descriptor that servers may have leased. */
     public static boolean isReplacing(Statement.Schema change) {
-        return !(change instanceof Statement.CreateTable);
+        return !(change instanceof Statement.CreateTable
+                || change instanceof Statement.CreateDatabase);
     }
 
     /** Buffers a change within {@code transaction}; the command tag. */
@@ -174,13 +178,19 @@ public final class SchemaStatements {
             return create(create, transaction, session);
         }
         if (statement instanceof Statement.DropTable drop) {
-            return drop(drop, 0, transaction);
+            return drop(drop, 0, transaction, session.database());
+        }
+        if (statement instanceof Statement.CreateDatabase create) {
+            return new DatabaseStatements(store).create(create, transaction);
+        }
+        if (statement instanceof Statement.DropDatabase drop) {
+            return new DatabaseStatements(store).drop(drop, transaction, session);
         }
         if (statement instanceof Statement.CreateIndex create) {
-            return indexes.create(create, transaction, session.settings());
+            return indexes.create(create, transaction, session);
         }
         if (statement instanceof Statement.DropIndex drop) {
-            return indexes.drop(drop, transaction);
+            return indexes.drop(drop, transaction, session.database());
         }
         throw new InvariantViolation("no change: " + statement);
     }
@@ -193,9 +203,12 @@ public final class SchemaStatements {
     private Promise<String> create(
             Statement.CreateTable create, KvTransaction transaction, SchemaSession session) {
         TableName name = create.name();
-        TableNames.checkCreatable(name, session.searchPath());
+        QualifiedName qualified =
+                TableNames.ofNewTable(name, session.database(), session.searchPath());
         TableDefinitions.describe(create, 0, session.settings());
-        return store.name(transaction, name.table()).flatMap(entry -> {
+        return store.name(transaction, qualified).flatMap(entry -> {
+            long databaseId =
+                    entry.databaseId().orElseThrow(() -> TableNames.noTarget(name, qualified));
             if (entry.tableId().isPresent() && create.isIfNotExists()) {
                 return Promise.ready("CREATE TABLE");
             }
@@ -210,49 +223,69 @@ public final class SchemaStatements {
             Promise<?> free = entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
             return free.flatMap(released -> store.allocateId(transaction)).map(id -> {
                 store.create(
-                        transaction, TableDefinitions.describe(create, id, session.settings()));
+                        transaction,
+                        qualified,
+                        TableDefinitions.describe(create, id, session.settings())
+                                .in(databaseId));
                 made.add(id);
                 return "CREATE TABLE";
             });
         });
     }
 
-    private Promise<String> drop(Statement.DropTable drop, int index, KvTransaction transaction) {
+    private Promise<String> drop(
+            Statement.DropTable drop, int index, KvTransaction transaction, String database) {
         if (index == drop.names().size()) {
             return Promise.ready("DROP TABLE");
         }
         TableName name = drop.names().get(index);
-        TableNames.checkQualifiers(name);
-        return store.name(transaction, name.table()).flatMap(entry -> {
+        QualifiedName qualified = TableNames.qualify(name, database);
+        return store.name(transaction, qualified).flatMap(entry -> {
             Optional<Long> id = entry.tableId();
             if (id.isEmpty() && !drop.isIfExists()) {
-                throw TableNames.undefined(name);
+                throw entry.databaseId().isPresent()
+                        ? TableNames.undefined(name)
+                        : TableNames.inUnknownDatabase(name, qualified.database());
             }
-            id.ifPresent(found -> store.drop(transaction, found, name.table()));
-            return drop(drop, index + 1, transaction);
+            id.ifPresent(found -> store.drop(transaction, found, qualified));
+            return drop(drop, index + 1, transaction, database);
         });
     }
 
-    /** Answers a SHOW from {@code catalog}. */
-    public static Table show(Statement.Schema statement, CatalogSnapshot catalog) {
-        if (statement instanceof Statement.ShowTables) {
-            List<Object[]> rows = new ArrayList<>();
-            for (TableDescriptor table : catalog.tables()) {
-                rows.add(new Object[] {"public", table.name(), "table"});
-            }
-            return new Table(strings("schema_name", "table_name", "type"), rows);
+    /** Answers a SHOW from {@code catalog}, for a session whose database is {@code database}. */
+    public static Table show(Statement.Schema statement, CatalogSnapshot catalog, String database) {
+        if (statement instanceof Statement.ShowDatabases) {
+            return DatabaseStatements.show(catalog);
+        }
+        if (statement instanceof Statement.ShowTables show) {
+            return tables(TableNames.schema(catalog, database, show.from()), catalog);
         }
         if (statement instanceof Statement.ShowCreateTable show) {
-            TableDescriptor table = TableNames.resolve(catalog, show.name());
+            TableDescriptor table = TableNames.resolve(catalog, database, show.name());
             String text = TableDefinitions.createStatement(table);
             return new Table(
                     strings("table_name", "create_statement"),
                     List.<Object[]>of(new Object[] {table.name(), text}));
         }
         if (statement instanceof Statement.ShowColumns show) {
-            return columns(TableNames.resolve(catalog, show.name()));
+            return columns(TableNames.resolve(catalog, database, show.name()));
         }
         throw new InvariantViolation("nothing to show: " + statement);
+    }
+
+    private static Table tables(TableNames.Schema schema, CatalogSnapshot catalog) {
+        List<String> names = schema.isSystem()
+                ? CatalogTables.namesIn(schema.name())
+                : catalog
+                        .tables(catalog.database(schema.database())
+                                .orElseThrow()
+                                .id())
+                        .stream()
+                        .map(TableDescriptor::name)
+                        .toList();
+        List<Object[]> rows = new ArrayList<>();
+        names.forEach(name -> rows.add(new Object[] {schema.name(), name, "table"}));
+        return new Table(strings("schema_name", "table_name", "type"), rows);
     }
 
     private static Table columns(TableDescriptor table) {

@@ -35,6 +35,9 @@ public enum Unsupported {
     ARRAY_DIMENSIONS("an array of several dimensions", "Keep the inner arrays in rows, or JSONB."),
     TYPE("type %s", "Use one of the types that docs/sql.md lists."),
     TABLE_ELEMENT("%s in CREATE TABLE", "Leave it out and check in the application."),
+    DATABASE_OPTION(
+            "%s in CREATE DATABASE",
+            "Leave it out: databases use UTF8 and the C locale, and have no owner."),
     DESCENDING_KEY(
             "DESC in a primary key", "Leave it out: keys are read in both directions alike."),
     INTERVAL_FIELD("a field behind an interval", "Write the unit into the text: INTERVAL '1 day'."),

@@ -55,6 +55,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.DropTableContext drop) {
             return dropTable(drop);
         }
+        if (kind instanceof BiplaneSqlParser.DatabaseStatementContext database) {
+            return DatabaseBuilder.statement(database);
+        }
         if (kind instanceof BiplaneSqlParser.ShowTablesContext show) {
             return showTables(show);
         }
@@ -210,7 +213,7 @@ final class AstBuilder {
         if (context.COLUMNS() != null) {
             return new Statement.ShowColumns(Names.table(context.tableName()));
         }
-        return Statement.ShowTables.SHOW_TABLES;
+        return new Statement.ShowTables(Optional.ofNullable(context.tableName()).map(Names::table));
     }
 
     private static Statement transaction(BiplaneSqlParser.TransactionContext context) {

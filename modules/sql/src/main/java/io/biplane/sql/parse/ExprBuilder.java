@@ -337,11 +337,10 @@ final class ExprBuilder {
     }
 
     private Expr columnName(BiplaneSqlParser.ColumnNameContext context) {
-        int count = context.name().size();
-        Optional<String> table =
-                count == 1 ? Optional.empty() : Optional.of(Names.text(context.name(count - 2)));
+        List<String> parts = context.name().stream().map(Names::text).toList();
+        int last = parts.size() - 1;
         return new Expr.ColumnName(
-                table, Names.text(context.name(count - 1)), Names.position(context));
+                parts.subList(0, last), parts.get(last), Names.position(context));
     }
 
     private Expr caseExpr(BiplaneSqlParser.CaseExprContext context, int position) {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Expressions to canonical text. */
 final class ExprUnparser {
@@ -84,7 +85,9 @@ final class ExprUnparser {
             return "DEFAULT";
         }
         if (expr instanceof Expr.ColumnName column) {
-            return column.table().map(table -> Unparser.name(table) + ".").orElse("")
+            return column.qualifiers().stream()
+                            .map(part -> Unparser.name(part) + ".")
+                            .collect(Collectors.joining())
                     + Unparser.name(column.column());
         }
         return compound(expr);

@@ -137,7 +137,22 @@ public final class Unparser {
         if (schema instanceof Statement.ShowColumns show) {
             return "SHOW COLUMNS FROM " + table(show.name());
         }
-        return "SHOW TABLES";
+        if (schema instanceof Statement.CreateDatabase create) {
+            return "CREATE DATABASE " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
+                    + name(create.name().text());
+        }
+        if (schema instanceof Statement.DropDatabase drop) {
+            return "DROP DATABASE " + (drop.isIfExists() ? "IF EXISTS " : "")
+                    + name(drop.name().text())
+                    + (drop.behavior() == Statement.DropBehavior.DEFAULT
+                            ? ""
+                            : " " + drop.behavior());
+        }
+        if (schema instanceof Statement.ShowTables show) {
+            return "SHOW TABLES"
+                    + show.from().map(from -> " FROM " + table(from)).orElse("");
+        }
+        return "SHOW DATABASES";
     }
 
     private static String index(Statement.IndexDefinition index) {

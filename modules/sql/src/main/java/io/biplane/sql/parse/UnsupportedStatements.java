@@ -33,14 +33,11 @@ final class UnsupportedStatements {
             new Group(
                     "Drop the index and create it anew, before the table has rows.", "alter index"),
             new Group(
-                    "There is one database, defaultdb, with one schema, public.",
+                    "A database has a fixed name, no options, and one schema, public.",
                     "alter database",
-                    "create database",
                     "create schema",
-                    "drop database",
                     "drop schema",
                     "show create database",
-                    "show databases",
                     "show schemas"),
             new Group(
                     "There are no privileges: users use all tables, members of admin do all else.",

@@ -75,7 +75,8 @@ public final class CatalogTables {
                 words[0].substring(0, dot),
                 words[1].equals("v"),
                 oid,
-                new TableDescriptor(-oid, 1, words[0].substring(dot + 1), columns, List.of(0)));
+                new TableDescriptor(-oid, 1, words[0].substring(dot + 1), columns, List.of(0))
+                        .in(TableDescriptor.NO_DATABASE));
     }
 
     private static Kind kind(String name) {
@@ -89,6 +90,21 @@ public final class CatalogTables {
     /** All, ordered by schema and name. */
     static Collection<SystemTable> all() {
         return Collections.unmodifiableCollection(BY_NAME.values());
+    }
+
+    /** Whether {@code name} is a schema of system tables. */
+    public static boolean isSchema(String name) {
+        return name.equals(CATALOG_SCHEMA)
+                || name.equals(INFORMATION_SCHEMA)
+                || name.equals(COCKROACH_SCHEMA);
+    }
+
+    /** The names of the tables in {@code schema}, in order. */
+    public static List<String> namesIn(String schema) {
+        return all().stream()
+                .filter(table -> table.schema().equals(schema))
+                .map(SystemTable::name)
+                .toList();
     }
 
     /** The table called {@code name} in {@code schema}. */

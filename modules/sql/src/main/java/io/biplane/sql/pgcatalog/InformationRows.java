@@ -26,7 +26,7 @@ final class InformationRows {
     private InformationRows() {}
 
     private static String database(SystemCatalog catalog) {
-        return catalog.facts().variable("database");
+        return catalog.database().name();
     }
 
     static void catalogName(SystemCatalog catalog, RowWriter out) {

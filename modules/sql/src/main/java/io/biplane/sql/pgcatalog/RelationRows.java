@@ -125,7 +125,8 @@ final class RelationRows {
 
     static void defaults(SystemCatalog catalog, RowWriter out) {
         out.columns("oid", "adrelid", "adnum", "adbin");
-        for (TableDescriptor table : catalog.relations().snapshot().tables()) {
+        for (TableDescriptor table :
+                catalog.snapshot().tables(catalog.database().id())) {
             for (int ordinal : table.visibleOrdinals()) {
                 ColumnDescriptor column = table.column(ordinal);
                 if (column.defaultSql().isPresent()) {

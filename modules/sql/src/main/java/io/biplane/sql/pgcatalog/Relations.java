@@ -1,32 +1,29 @@
 package io.biplane.sql.pgcatalog;
 
-import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.pgcatalog.Relation.Index;
 import io.biplane.sql.types.KeyEncoding;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * All relations of one catalog snapshot and of the system, by id and by name. A table without a
- * primary key looks as it does in PostgreSQL: neither its hidden column nor the index on it is
- * here.
+ * All relations of one database and of the system, by id and by name. A table without a primary key
+ * looks as it does in PostgreSQL: neither its hidden column nor the index on it is here.
  */
 final class Relations {
     static final String PUBLIC = "public";
 
-    private final CatalogSnapshot snapshot;
     private final TreeMap<Long, Relation> byOid = new TreeMap<>();
     private final TreeMap<String, Relation> byName = new TreeMap<>();
 
-    Relations(CatalogSnapshot snapshot) {
-        this.snapshot = snapshot;
-        for (TableDescriptor table : snapshot.tables()) {
+    Relations(Collection<TableDescriptor> tables) {
+        for (TableDescriptor table : tables) {
             add(new Relation(
                     ObjectIds.table(table.id()), table.name(), PUBLIC, table, Optional.empty()));
             indexes(table).forEach(this::add);
@@ -76,10 +73,6 @@ final class Relations {
                             index.isReadable()))));
         }
         return indexes;
-    }
-
-    CatalogSnapshot snapshot() {
-        return snapshot;
     }
 
     /** All, ordered by id. */

@@ -1,22 +1,16 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.types.style.ClientEncoding;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Rows about the virtual cluster as a whole: databases, schemas, variables, descriptions. */
 final class ServerRows {
     /** UTF8 among PostgreSQL's encodings. Source: {@code pg_wchar.h}. */
     static final int UTF8 = (int) ClientEncoding.UTF8.id();
-
-    /** A database; ids as CockroachDB's. */
-    record Database(long oid, String name, String description) {}
-
-    static final List<Database> DATABASES = List.of(
-            new Database(1, "system", "the virtual cluster's own tables"),
-            new Database(100, "defaultdb", "where tables are"),
-            new Database(102, "postgres", "default administrative connection database"));
 
     /** What there is to say of a schema. Source: {@code pg_namespace.dat}. */
     private record Schema(long oid, String name, Optional<String> description) {}
@@ -71,14 +65,19 @@ final class ServerRows {
         }
     }
 
-    static void sharedDescriptions(RowWriter out) {
+    static void sharedDescriptions(SystemCatalog catalog, RowWriter out) {
         out.columns("objoid", "classoid", "description");
         long databases =
                 -CatalogTables.find("pg_catalog", "pg_database").orElseThrow().id();
-        DATABASES.forEach(database -> out.row(database.oid(), databases, database.description()));
+        BiConsumer<DatabaseDescriptor, String> describe = (database, text) -> catalog.snapshot()
+                .database(database.id())
+                .ifPresent(found -> out.row(found.id(), databases, text));
+        describe.accept(DatabaseDescriptor.SYSTEM, "the virtual cluster's own tables");
+        describe.accept(DatabaseDescriptor.DEFAULT, "default database");
+        describe.accept(DatabaseDescriptor.POSTGRES, "default administrative connection database");
     }
 
-    static void databases(RowWriter out) {
+    static void databases(SystemCatalog catalog, RowWriter out) {
         out.columns(
                 "oid",
                 "datname",
@@ -90,9 +89,9 @@ final class ServerRows {
                 "dattablespace",
                 "datcollate",
                 "datctype");
-        for (Database database : DATABASES) {
+        for (DatabaseDescriptor database : catalog.snapshot().databases()) {
             out.row(
-                    database.oid(),
+                    database.id(),
                     database.name(),
                     ObjectIds.ROOT,
                     UTF8,

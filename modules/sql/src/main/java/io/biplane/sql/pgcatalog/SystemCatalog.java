@@ -1,6 +1,7 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -15,13 +16,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * PostgreSQL's system catalogs over one snapshot of a virtual cluster's catalog, as one session
- * sees them. Rows are made when a statement first reads their table, and kept as long as the
- * snapshot is the newest. State: these rows.
+ * PostgreSQL's system catalogs of one database in a snapshot of a virtual cluster's catalog, as one
+ * session sees them. Rows are made when a statement first reads their table, and kept as long as
+ * the snapshot is the newest. State: these rows.
  */
 public final class SystemCatalog implements CatalogNames {
     /** How rows are made; {@code isKept} if they change with the snapshot alone. */
     private record Source(boolean isKept, BiConsumer<SystemCatalog, RowWriter> writer) {}
+
+    private static final DatabaseDescriptor NO_DATABASE =
+            new DatabaseDescriptor(TableDescriptor.NO_DATABASE, "");
 
     private static final TreeMap<String, Source> SOURCES = new TreeMap<>();
 
@@ -48,13 +52,13 @@ public final class SystemCatalog implements CatalogNames {
         same(pg + "pg_am", ServerRows::accessMethods);
         same(pg + "pg_cast", TypeRows::casts);
         same(pg + "pg_collation", ServerRows::collations);
-        same(pg + "pg_database", ServerRows::databases);
+        SOURCES.put(pg + "pg_database", new Source(true, ServerRows::databases));
         same(pg + "pg_description", ServerRows::descriptions);
         same(pg + "pg_language", TypeRows::languages);
         same(pg + "pg_namespace", ServerRows::schemas);
         same(pg + "pg_operator", TypeRows::operators);
         same(pg + "pg_proc", TypeRows::procedures);
-        same(pg + "pg_shdescription", ServerRows::sharedDescriptions);
+        SOURCES.put(pg + "pg_shdescription", new Source(true, ServerRows::sharedDescriptions));
         same(pg + "pg_tablespace", ServerRows::tablespaces);
         same(pg + "pg_type", TypeRows::types);
         SOURCES.put(
@@ -63,7 +67,6 @@ public final class SystemCatalog implements CatalogNames {
         standard();
     }
 
-    /** The database's name is in nearly all of these, and a session may change it. */
     private static void standard() {
         String standard = CatalogTables.INFORMATION_SCHEMA + ".";
         SOURCES.put(
@@ -98,12 +101,41 @@ public final class SystemCatalog implements CatalogNames {
     }
 
     private final SessionFacts facts;
-    private final Relations relations;
+    private final CatalogSnapshot snapshot;
+    private final DatabaseDescriptor database;
+    /** The catalogs of the snapshot's databases that were asked for, by id; they share the map. */
+    private final TreeMap<Long, SystemCatalog> byDatabase;
+
+    /** Absent until first used. */
+    private Optional<Relations> relations = Optional.empty();
+
     private final TreeMap<Long, List<Object[]>> rows = new TreeMap<>();
 
+    /** The catalogs of no database; see {@link #in}. */
     public SystemCatalog(SessionFacts facts, CatalogSnapshot snapshot) {
+        this(facts, snapshot, NO_DATABASE, new TreeMap<>());
+    }
+
+    private SystemCatalog(
+            SessionFacts facts,
+            CatalogSnapshot snapshot,
+            DatabaseDescriptor database,
+            TreeMap<Long, SystemCatalog> byDatabase) {
         this.facts = facts;
-        this.relations = new Relations(snapshot);
+        this.snapshot = snapshot;
+        this.database = database;
+        this.byDatabase = byDatabase;
+    }
+
+    /** The catalogs of the database {@code name}; without user tables if it does not exist. */
+    public SystemCatalog in(String name) {
+        DatabaseDescriptor found = snapshot.database(name).orElse(NO_DATABASE);
+        return byDatabase.computeIfAbsent(
+                found.id(), id -> new SystemCatalog(facts, snapshot, found, byDatabase));
+    }
+
+    DatabaseDescriptor database() {
+        return database;
     }
 
     SessionFacts facts() {
@@ -111,12 +143,15 @@ public final class SystemCatalog implements CatalogNames {
     }
 
     Relations relations() {
-        return relations;
+        if (relations.isEmpty()) {
+            relations = Optional.of(new Relations(snapshot.tables(database.id())));
+        }
+        return relations.orElseThrow();
     }
 
     /** The snapshot all this is about. */
     public CatalogSnapshot snapshot() {
-        return relations.snapshot();
+        return snapshot;
     }
 
     /** All rows of {@code table}; nobody may change them. */
@@ -183,7 +218,7 @@ public final class SystemCatalog implements CatalogNames {
 
     private Optional<Relation> relation(String name) {
         for (String schema : searchPath(true)) {
-            Optional<Relation> found = relations.named(schema, name);
+            Optional<Relation> found = relations().named(schema, name);
             if (found.isPresent()) {
                 return found;
             }
@@ -195,9 +230,16 @@ public final class SystemCatalog implements CatalogNames {
     Optional<Relation> relationNamed(String name) {
         List<String> parts = identifiers(name);
         int last = parts.size() - 1;
-        return last == 0
-                ? relation(parts.get(0))
-                : relations.named(parts.get(last - 1), parts.get(last));
+        if (last == 0) {
+            return relation(parts.get(0));
+        }
+        String qualifier = parts.get(last - 1);
+        if (last > 1) {
+            return in(parts.get(last - 2)).relations().named(qualifier, parts.get(last));
+        }
+        return qualifier.equals(Relations.PUBLIC) || CatalogTables.isSchema(qualifier)
+                ? relations().named(qualifier, parts.get(last))
+                : in(qualifier).relations().named(Relations.PUBLIC, parts.get(last));
     }
 
     /** The parts of a name with dots: as they are in quotes, in lower case otherwise. */
@@ -271,7 +313,7 @@ public final class SystemCatalog implements CatalogNames {
     @Override
     public String name(String type, long oid) {
         Optional<String> name = switch (type) {
-            case "regclass" -> relations.withOid(oid).map(this::text);
+            case "regclass" -> relations().withOid(oid).map(this::text);
             case "regnamespace" -> ServerRows.schema(oid).map(PostgresKeywords::quoted);
             case "regrole" -> role(oid).map(SqlRole::name).map(PostgresKeywords::quoted);
             case "regoperator" -> TypeRows.operator(oid);

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Statements that were parsed and planned before, by text and declared parameter types; bounded,
- * the least recently used one leaves. A plan is handed out only while the catalog holds the very
- * versions of the tables it was made from, so a schema change simply misses.
+ * Statements that were parsed and planned before, by text, current database and declared parameter
+ * types; bounded, the least recently used one leaves. A plan is handed out only while the catalog
+ * holds the very versions of the tables it was made from, so a schema change simply misses.
  *
  * <p>Texts that differ in integers alone miss as others do and count as much work, but some of that
  * work is not done again: see {@code io.biplane.sql.generic}.
@@ -32,7 +32,7 @@ public final class PlanCache {
      */
     static final int DEFAULT_CAPACITY = 200;
 
-    private record PlanKey(String text, List<SqlType> declared) {}
+    private record PlanKey(String text, String database, List<SqlType> declared) {}
 
     /**
      * What texts that differ in integers alone were parsed to, and planned to.
@@ -40,8 +40,13 @@ public final class PlanCache {
      * @param plan the last one made; absent before the first
      * @param isForAll whether it takes the integers as its parameters; else it is for those of one
      *     text
+     * @param database in which the plan's names were resolved
      */
-    record Generic(GenericStatement statement, Optional<CompiledPlan> plan, boolean isForAll) {}
+    record Generic(
+            GenericStatement statement,
+            Optional<CompiledPlan> plan,
+            boolean isForAll,
+            String database) {}
 
     private final LinkedHashMap<String, ParsedStatement> statements;
     private final LinkedHashMap<PlanKey, CompiledPlan> plans;
@@ -83,7 +88,8 @@ public final class PlanCache {
         Utf8.checkNoZero(text);
         ParsedStatement parsed = SqlParser.parse(text);
         GenericStatement.of(text, parsed)
-                .ifPresent(statement -> put(text, new Generic(statement, Optional.empty(), false)));
+                .ifPresent(statement ->
+                        put(text, new Generic(statement, Optional.empty(), false, "")));
         return parsed;
     }
 
@@ -97,8 +103,9 @@ public final class PlanCache {
     }
 
     /** The plan of {@code text} if there is one that fits {@code catalog}. */
-    Optional<CompiledPlan> plan(String text, List<SqlType> declared, CatalogSnapshot catalog) {
-        CompiledPlan plan = plans.get(new PlanKey(text, declared));
+    Optional<CompiledPlan> plan(
+            String text, String database, List<SqlType> declared, CatalogSnapshot catalog) {
+        CompiledPlan plan = plans.get(new PlanKey(text, database, declared));
         boolean isKnown =
                 plan != null && fits(plan, catalog) && !Buggify.at(BuggifyPoint.SQL_PLAN_FORGOTTEN);
         return isKnown ? Optional.of(plan) : Optional.empty();
@@ -113,8 +120,8 @@ public final class PlanCache {
         return true;
     }
 
-    void put(String text, List<SqlType> declared, CompiledPlan plan) {
-        plans.put(new PlanKey(text, declared), plan);
+    void put(String text, String database, List<SqlType> declared, CompiledPlan plan) {
+        plans.put(new PlanKey(text, database, declared), plan);
     }
 
     /** Number of plans held. */

@@ -30,6 +30,7 @@ final class PlanSource {
      * A statement to be planned.
      *
      * @param sql what the plan is kept under
+     * @param database the session's current one
      * @param declared types of its first placeholders
      * @param settings by which constants are read
      * @param described the columns that its client was told of when it was prepared; else none
@@ -39,6 +40,7 @@ final class PlanSource {
     record Request(
             Statement.Plannable statement,
             String sql,
+            String database,
             int placeholderCount,
             List<SqlType> declared,
             TextSettings settings,
@@ -67,7 +69,14 @@ final class PlanSource {
             List<SqlType> kinds =
                     sent.stream().map(type -> SqlType.of(type.kind())).toList();
             return new Request(
-                    statement, sql, placeholderCount, kinds, settings, described, List.of());
+                    statement,
+                    sql,
+                    database,
+                    placeholderCount,
+                    kinds,
+                    settings,
+                    described,
+                    List.of());
         }
     }
 
@@ -143,12 +152,14 @@ final class PlanSource {
     /** A name we do not know may have been created elsewhere since the catalog was read. */
     static boolean mayBeStale(SqlError error) {
         return error.state() == SqlState.UNDEFINED_TABLE
+                || error.state() == SqlState.INVALID_CATALOG_NAME
+                || error.state() == SqlState.INVALID_SCHEMA_NAME
                 || error.state() == SqlState.UNDEFINED_COLUMN;
     }
 
     private CompiledPlan shared(Request request, CatalogSnapshot catalog, WorkCounters work) {
-        Optional<CompiledPlan> known =
-                server.planCache().plan(request.sql(), request.declared(), catalog);
+        Optional<CompiledPlan> known = server.planCache()
+                .plan(request.sql(), request.database(), request.declared(), catalog);
         if (known.isPresent()) {
             work.addPlanCacheHit();
             return known.get();
@@ -160,7 +171,7 @@ final class PlanSource {
         CompiledPlan plan = generic.isPresent()
                 ? ofGeneric(generic.get(), request, catalog, work)
                 : make(request, catalog, work);
-        server.planCache().put(request.sql(), request.declared(), plan);
+        server.planCache().put(request.sql(), request.database(), request.declared(), plan);
         return plan;
     }
 
@@ -170,7 +181,9 @@ final class PlanSource {
             Request request,
             CatalogSnapshot catalog,
             WorkCounters work) {
-        Optional<CompiledPlan> known = generic.plan().filter(plan -> PlanCache.fits(plan, catalog));
+        Optional<CompiledPlan> known = generic.plan()
+                .filter(plan -> generic.database().equals(request.database())
+                        && PlanCache.fits(plan, catalog));
         if (known.isPresent() && generic.isForAll()) {
             work.addNodesPlanned(known.get().plan().nodeCount());
             return known.get().with(generic.statement().values(request.sql()));
@@ -193,6 +206,7 @@ final class PlanSource {
             Request open = new Request(
                     statement.parameterized(),
                     request.sql(),
+                    request.database(),
                     statement.types().size(),
                     statement.types(),
                     request.settings(),
@@ -201,16 +215,17 @@ final class PlanSource {
             CompiledPlan plan = make(open, catalog, new WorkCounters());
             if (GenericPlan.isForAll(plan.plan(), made.plan(), statement.values(request.sql()))) {
                 return new PlanCache.Generic(
-                        statement, Optional.of(plan.withoutParameters()), true);
+                        statement, Optional.of(plan.withoutParameters()), true, request.database());
             }
         }
-        return new PlanCache.Generic(statement, Optional.of(made), false);
+        return new PlanCache.Generic(statement, Optional.of(made), false, request.database());
     }
 
     private CompiledPlan make(Request request, CatalogSnapshot catalog, WorkCounters work) {
         Binder.Result bound = Binder.bind(
                 request.statement(),
                 catalog,
+                request.database(),
                 new Parameters(request.placeholderCount(), request.declared(), request.settings()));
         PhysicalPlan plan = Planner.plan(bound, server.tenantPrefix());
         work.addNodesPlanned(plan.nodeCount());

@@ -3,6 +3,7 @@ package io.biplane.sql.session;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.SchemaSession;
 import io.biplane.sql.ddl.SchemaStatements;
@@ -68,6 +69,8 @@ final class SchemaRunner {
     private SchemaSession session() {
         return new SchemaSession(
                 variables.textSettings(),
+                variables.database(),
+                variables.isOn("sql_safe_updates"),
                 SystemCatalog.searchPath(view),
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()));
     }
@@ -85,6 +88,15 @@ final class SchemaRunner {
                     "cannot execute a schema change in a read-only transaction");
         }
         controlPlane.checkSchemaChange();
+        return statement instanceof Statement.DatabaseChange change
+                ? bounds.cancellation()
+                        .orCancelled(controlPlane.checkAdmin(change.tag()))
+                        .flatMap(allowed -> change(statement, open, work))
+                : change(statement, open, work);
+    }
+
+    private Promise<StatementResult> change(
+            Statement.Schema statement, Optional<TransactionScope.Open> open, WorkCounters work) {
         if (open.isEmpty()) {
             return attempt(statement, 0, work);
         }
@@ -139,13 +151,13 @@ final class SchemaRunner {
      * of such a name would acknowledge writes to it while other servers show the new one. So the
      * old tables are marked, and every server has to read that or lose its lease.
      */
-    Promise<Boolean> endLeasesOn(List<String> names) {
+    Promise<Boolean> endLeasesOn(List<QualifiedName> names) {
         return bounds.cancellation()
                 .orCancelled(markUnleasable(names, 0)
                         .flatMap(any -> any ? controlPlane.awaitLeases() : Promise.ready(true)));
     }
 
-    private Promise<Boolean> markUnleasable(List<String> names, int number) {
+    private Promise<Boolean> markUnleasable(List<QualifiedName> names, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
         return commitAfter(server.catalogStore().markUnleasable(kv, names), kv)
                 .recover(error -> mayRetry(number, error)
@@ -229,33 +241,38 @@ final class SchemaRunner {
         return attempt(statement, number + 1, work);
     }
 
-    /**
-     * A table that is not known may have been created elsewhere, so such a failure is not final.
-     */
     private Promise<StatementResult> show(Statement.Schema statement, WorkCounters work) {
-        Optional<CatalogSnapshot> changed = transaction.changedCatalog();
-        if (changed.isPresent()) {
-            return Promise.ready(result(statement, changed.get(), work));
-        }
-        boolean isList = statement instanceof Statement.ShowTables;
-        if (isList) {
+        boolean isList = statement instanceof Statement.ShowTables
+                || statement instanceof Statement.ShowDatabases;
+        if (isList && transaction.changedCatalog().isEmpty()) {
             server.catalogCache().invalidate();
         }
+        return lookUp(catalog -> result(statement, catalog, work), work);
+    }
+
+    /**
+     * Applies {@code lookup} to the session's catalog. A name that the server's copy lacks may have
+     * been created elsewhere, so such a failure is tried again on a fresh copy.
+     */
+    <T> Promise<T> lookUp(Function<CatalogSnapshot, T> lookup, WorkCounters work) {
+        Optional<CatalogSnapshot> changed = transaction.changedCatalog();
+        if (changed.isPresent()) {
+            return Promise.ready(lookup.apply(changed.get()));
+        }
         boolean wasCached = server.catalogCache().cached().isPresent();
-        Promise<StatementResult> shown =
-                plans.catalog(work).map(catalog -> result(statement, catalog, work));
-        return shown.recover(error -> {
+        return plans.catalog(work).map(lookup::apply).recover(error -> {
             if (!wasCached || !PlanSource.mayBeStale(error)) {
                 return Promise.failed(error);
             }
             server.catalogCache().invalidate();
-            return plans.catalog(work).map(catalog -> result(statement, catalog, work));
+            return plans.catalog(work).map(lookup::apply);
         });
     }
 
-    private static StatementResult result(
+    private StatementResult result(
             Statement.Schema statement, CatalogSnapshot catalog, WorkCounters work) {
-        SchemaStatements.Table table = SchemaStatements.show(statement, catalog);
+        SchemaStatements.Table table =
+                SchemaStatements.show(statement, catalog, variables.database());
         return StatementResult.rows(
                 QueryRunner.columns(table.outputs()),
                 table.rows(),

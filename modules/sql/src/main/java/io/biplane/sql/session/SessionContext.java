@@ -3,6 +3,7 @@ package io.biplane.sql.session;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.pgcatalog.SqlRole;
@@ -63,11 +64,12 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
         }
     }
 
+    /** The system catalogs of the current database. */
     private SystemCatalog catalog() {
         if (catalog.isEmpty()) {
-            use(server.catalogCache().cached().orElse(new CatalogSnapshot(List.of())));
+            use(server.catalogCache().cached().orElse(CatalogSnapshot.INITIAL));
         }
-        return catalog.orElseThrow();
+        return catalog.orElseThrow().in(variables.database());
     }
 
     @Override
@@ -82,7 +84,16 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     @Override
     public List<Object[]> rows(TableDescriptor table) {
-        return catalog().rows(table);
+        SystemCatalog current = catalog();
+        if (table.databaseId() == TableDescriptor.NO_DATABASE) {
+            return current.rows(table);
+        }
+        // The database may have been dropped since the statement was planned.
+        DatabaseDescriptor database = current.snapshot()
+                .database(table.databaseId())
+                .orElseThrow(() -> TransactionScope.restart(TransactionScope.SCHEMA_CHANGED)
+                        .toException());
+        return current.in(database.name()).rows(table);
     }
 
     @Override

@@ -25,6 +25,17 @@ final class SettingStatements {
         this.transaction = transaction;
     }
 
+    /** The database that a USE or SET database names. */
+    static Optional<Name> chosenDatabase(Statement statement) {
+        return statement instanceof Statement.SetVariable set
+                        && set.variable()
+                                .text()
+                                .toLowerCase(Locale.ROOT)
+                                .equals(SessionVariables.DATABASE)
+                ? set.value().map(name -> new Name(name, set.variable().position()))
+                : Optional.empty();
+    }
+
     StatementResult set(Statement statement, WorkCounters work) {
         if (statement instanceof Statement.ResetAll) {
             variables.resetAll(scope(false));

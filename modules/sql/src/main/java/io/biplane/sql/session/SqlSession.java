@@ -427,7 +427,11 @@ public final class SqlSession {
                 || statement instanceof Statement.ResetAll
                 || statement instanceof Statement.SetTransaction) {
             joinBatch();
-            return Promise.ready(settings.set(statement, work));
+            Optional<Name> database = SettingStatements.chosenDatabase(statement);
+            return database.isPresent()
+                    ? runner.database(database.get(), work)
+                            .map(found -> settings.set(statement, work))
+                    : Promise.ready(settings.set(statement, work));
         }
         if (statement instanceof Statement.ShowVariable show) {
             return Promise.ready(SettingStatements.show(show, variables, work));

@@ -5,9 +5,13 @@ import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
 import io.biplane.sql.bind.Binder;
+import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -94,6 +98,7 @@ final class StatementRunner {
         return new PlanSource.Request(
                 statement,
                 prepared.sql(),
+                variables.database(),
                 // What is declared is sent, whether the statement uses it or not.
                 Math.max(
                         prepared.parsed().placeholderCount(),
@@ -165,6 +170,11 @@ final class StatementRunner {
         return StatementResult.done("BEGIN", work);
     }
 
+    /** Fails with 3D000 unless a database of that name exists. */
+    Promise<DatabaseDescriptor> database(Name name, WorkCounters work) {
+        return schema.lookUp(catalog -> TableNames.database(catalog, name), work);
+    }
+
     /** Opens the transaction of a batch, if none is open. */
     void openForBatch() {
         if (transaction.open().isEmpty()) {
@@ -189,7 +199,7 @@ final class StatementRunner {
         }
         boolean hasChangedCatalog = transaction.changedCatalog().isPresent();
         boolean hasReplaced = transaction.hasReplaced();
-        List<String> names = transaction.possiblyReusedNames();
+        List<QualifiedName> names = transaction.possiblyReusedNames();
         KvTransaction kv = transaction.open().orElseThrow().kv();
         transaction.end();
         if (names.isEmpty()) {

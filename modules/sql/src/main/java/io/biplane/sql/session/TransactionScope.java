@@ -1,6 +1,7 @@
 package io.biplane.sql.session;
 
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.change.ReadTables;
 import io.biplane.sql.error.SqlError;
@@ -36,7 +37,7 @@ final class TransactionScope {
     /** @param hasReplaced whether more has happened than that tables were made */
     private record Changed(CatalogSnapshot catalog, boolean hasReplaced) {}
 
-    private static final String SCHEMA_CHANGED = "the schema of a table has changed";
+    static final String SCHEMA_CHANGED = "the schema of a table has changed";
 
     private SessionState state = SessionState.IDLE;
     private Optional<Open> open = Optional.empty();
@@ -49,6 +50,7 @@ final class TransactionScope {
 
     /** The tables that the server knew when the first was used, and those used since. */
     private static final class KnownTables {
+        /** By database id and name. */
         private final Map<String, TableDescriptor> used = new TreeMap<>();
         /** Empty if the server has not kept the catalog by which the first was planned. */
         private Optional<CatalogSnapshot> atFirst = Optional.empty();
@@ -65,7 +67,8 @@ final class TransactionScope {
                 if (table.isSystem()) {
                     continue;
                 }
-                TableDescriptor known = used.putIfAbsent(table.name(), table);
+                TableDescriptor known =
+                        used.putIfAbsent(table.databaseId() + "." + table.name(), table);
                 boolean isAsKnown = known == null
                         ? isFirst || wasSoAtFirst(table)
                         : known.id() == table.id() && known.version() == table.version();
@@ -76,9 +79,13 @@ final class TransactionScope {
             return true;
         }
 
-        /** One that was made since is read as it was then, unless by an index. */
+        /**
+         * One that was made since is read as it was then, unless by an index. A database made since
+         * may have replaced one.
+         */
         private boolean wasSoAtFirst(TableDescriptor table) {
-            return atFirst.filter(all -> all.table(table.name()).isPresent()
+            return atFirst.filter(all -> all.database(table.databaseId()).isPresent())
+                    .filter(all -> all.table(table.databaseId(), table.name()).isPresent()
                             ? all.isCurrent(table)
                             : table.indexes().isEmpty())
                     .isPresent();
@@ -142,11 +149,11 @@ final class TransactionScope {
     /**
      * Names of the tables that the transaction has made, if it may have dropped others for them.
      */
-    List<String> possiblyReusedNames() {
+    List<QualifiedName> possiblyReusedNames() {
         return changed.filter(Changed::hasReplaced).stream()
-                .flatMap(change ->
-                        madeTables.stream().flatMap(id -> change.catalog().table(id).stream()))
-                .map(TableDescriptor::name)
+                .flatMap(change -> madeTables.stream()
+                        .flatMap(id -> change.catalog().table(id).stream())
+                        .map(change.catalog()::qualifiedName))
                 .toList();
     }
 

@@ -31,11 +31,15 @@ public final class SessionVariables {
     /** Whether the transaction at the time reads only; sessions keep it. */
     public static final String TRANSACTION_READ_ONLY = "transaction_read_only";
 
+    /** The name of the current database. */
+    public static final String DATABASE = "database";
+
     /** @param words what may be chosen from, for {@link VariableType#WORD} */
     private record Variable(String initialValue, VariableType type, List<String> words) {}
 
     /** What every statement asks for, as it is used. */
     private record Used(
+            String database,
             Distribution.Mode distributionMode,
             boolean isReadOnly,
             long workmemBytes,
@@ -143,6 +147,7 @@ public final class SessionVariables {
         Distribution.Mode mode =
                 Distribution.Mode.valueOf(value("distsql").toUpperCase(Locale.ROOT));
         return new Used(
+                value(DATABASE),
                 // Other instances know how text is written as long as nobody has changed that.
                 text == TextSettings.DEFAULT ? mode : Distribution.Mode.OFF,
                 isOn("default_transaction_read_only"),
@@ -172,6 +177,11 @@ public final class SessionVariables {
 
     public long number(String name) {
         return Long.parseLong(value(name));
+    }
+
+    /** The name of the current database, which may not exist. */
+    public String database() {
+        return used.database();
     }
 
     /** What a statement may hold. */

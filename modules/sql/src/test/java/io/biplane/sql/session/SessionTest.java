@@ -68,7 +68,7 @@ class SessionTest {
                 .flatMap(PlanCache.Generic::plan)
                 .orElseThrow();
         CatalogSnapshot catalog = server.sql().catalogCache().cached().orElseThrow();
-        assertThat(cache.plan("SELECT v FROM kv WHERE k = 2", List.of(), catalog))
+        assertThat(cache.plan("SELECT v FROM kv WHERE k = 2", "defaultdb", List.of(), catalog))
                 .hasValueSatisfying(
                         plan -> assertThat(plan.evaluators()).isSameAs(shared.evaluators()));
     }

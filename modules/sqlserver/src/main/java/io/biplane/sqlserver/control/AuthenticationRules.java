@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * {@code server.host_based_authentication.configuration}: lines of type, database, user, address,
  * method, of which the first for the client's way in and its user counts. Source: CockroachDB
  * "Authentication", which takes them from PostgreSQL 15 manual §21.1. Databases and addresses are
- * not told apart: there is one database, and clients have no addresses. Nor are {@code hostssl} and
- * {@code hostnossl} from {@code host}.
+ * not told apart: USE can reach any database, and clients have no addresses. Nor are
+ * {@code hostssl} and {@code hostnossl} from {@code host}.
  */
 public final class AuthenticationRules {
     /** The rules of a virtual cluster. */

@@ -37,8 +37,7 @@ public final class NodeControlPlane
         try {
             reply = isTrusted(context.user())
                     ? statement.accept(this)
-                    : UserDirectory.read(context.kv(), context.server().tenant())
-                            .flatMap(users -> acceptFrom(users.get(context.user()), statement));
+                    : checkAdmin(statement.tag()).flatMap(allowed -> statement.accept(this));
         } catch (SqlException refused) {
             return Promise.ready(new ControlReply.Refused(refused.error()));
         }
@@ -76,13 +75,20 @@ public final class NodeControlPlane
     }
 
     /** The one place that decides which user may make which: members of admin, all. */
-    private Promise<ControlReply> acceptFrom(UserRecord user, ControlStatement statement) {
-        if (user == null || !user.isAdmin()) {
-            throw new SqlException(
-                    SqlState.INSUFFICIENT_PRIVILEGE,
-                    "only members of role admin may run " + statement.tag());
+    @Override
+    public Promise<Boolean> checkAdmin(String tag) {
+        if (isTrusted(context.user())) {
+            return Promise.ready(true);
         }
-        return statement.accept(this);
+        return UserDirectory.read(context.kv(), context.server().tenant()).map(users -> {
+            UserRecord user = users.get(context.user());
+            if (user == null || !user.isAdmin()) {
+                throw new SqlException(
+                        SqlState.INSUFFICIENT_PRIVILEGE,
+                        "only members of role admin may run " + tag);
+            }
+            return true;
+        });
     }
 
     /**

@@ -3,8 +3,6 @@ package io.biplane.sqlserver.pgwire;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.protocol.CallReply;
@@ -28,9 +26,6 @@ import java.util.function.Supplier;
 
 /** A session and what its client was told of it. */
 final class ClientSession {
-    /** Source: CockroachDB makes the first two, PostgreSQL the second, everybody {@code system}. */
-    private static final List<String> DATABASES = List.of("defaultdb", "postgres", "system");
-
     private final Conversation.Streams streams;
     private final SessionPort port;
     /** They live as long as their transaction. */
@@ -54,13 +49,10 @@ final class ClientSession {
     /** Sets what the client begins with and tells it what holds. */
     static Promise<Conversation.Phase> begin(
             Conversation.Streams streams, SessionPort port, LoginRequest request, CancelKey key) {
-        if (!DATABASES.contains(request.database())) {
-            throw new SqlException(
-                    SqlState.INVALID_CATALOG_NAME,
-                    "database \"" + request.database() + "\" does not exist");
-        }
         ClientSession session = new ClientSession(streams, port);
         TreeMap<String, String> settings = new TreeMap<>(request.settings());
+        // As in CockroachDB the database need not exist, so that a client can connect and create
+        // it.
         settings.put("database", request.database());
         return session.call(new SessionCall.Configure(settings)).map(reply -> {
             reply.result().error().ifPresent(error -> {

@@ -8,6 +8,7 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.CatalogStore;
@@ -20,13 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A tenant server's copy of its virtual cluster's own rows: settings, table descriptors, SQL
  * servers. Immutable.
  *
  * @param settings own values by name
- * @param descriptors versions of table descriptors by key
+ * @param descriptors versions of table and database descriptors by key
  * @param leasable those of them that the server's lease covers
  * @param instances the virtual cluster's SQL servers
  */
@@ -49,7 +51,7 @@ record OwnRows(
                 // One more than there can be, so that the scan is never cut short.
                 new KvRequest.Scan(
                         CatalogKeys.markersAndDescriptors(prefix),
-                        2 * CatalogStore.TABLES_MAX + 1,
+                        CatalogStore.TABLES_MAX + CatalogStore.DESCRIPTORS_MAX + 1,
                         false),
                 new KvRequest.Scan(SystemTables.sqlInstances(tenant), ROWS_MAX, false));
     }
@@ -76,14 +78,13 @@ record OwnRows(
                 ControlRows.settings(tenant, responses.get(0)), descriptors, leasable, instances);
     }
 
-    /** Whether the catalog has a table that is not among these rows. */
+    /** Whether the catalog has a table or a created database that is not among these rows. */
     boolean lacksAnyOf(TenantId tenant, CatalogSnapshot catalog) {
         Key prefix = KeyEncoding.tenantPrefix(tenant.value());
-        for (TableDescriptor table : catalog.tables()) {
-            if (!descriptors.containsKey(CatalogKeys.descriptor(prefix, table.id()))) {
-                return true;
-            }
-        }
-        return false;
+        Stream<Long> databases = catalog.databases().stream()
+                .filter(database -> !database.isBuiltIn())
+                .map(DatabaseDescriptor::id);
+        return Stream.concat(databases, catalog.tables().stream().map(TableDescriptor::id))
+                .anyMatch(id -> !descriptors.containsKey(CatalogKeys.descriptor(prefix, id)));
     }
 }

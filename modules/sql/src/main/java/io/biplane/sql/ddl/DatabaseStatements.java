@@ -1,0 +1,133 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.Statement.DropBehavior;
+import io.biplane.sql.bind.BoundStatement.Output;
+import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.Null;
+import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.array.SqlArray;
+import io.biplane.sql.types.registry.Types;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Runs CREATE DATABASE, DROP DATABASE and SHOW DATABASES. The changes read all descriptors, so they
+ * conflict with any concurrent schema change: no table is created in a database that is being
+ * dropped. Source: CockroachDB's pages on these statements and on {@code sql_safe_updates}.
+ */
+@NullMarked
+final class DatabaseStatements {
+    private final CatalogStore store;
+
+    DatabaseStatements(CatalogStore store) {
+        this.store = store;
+    }
+
+    Promise<String> create(Statement.CreateDatabase create, KvTransaction transaction) {
+        Name name = create.name();
+        return store.load(transaction).flatMap(catalog -> {
+            if (catalog.database(name.text()).isEmpty()) {
+                checkRoom(catalog);
+                return store.createDatabase(transaction, name.text()).map(made -> create.tag());
+            }
+            if (!create.isIfNotExists()) {
+                throw new SqlException(
+                        SqlState.DUPLICATE_DATABASE,
+                        "database \"" + name.text() + "\" already exists",
+                        name.position());
+            }
+            return Promise.ready(create.tag());
+        });
+    }
+
+    private static void checkRoom(CatalogSnapshot catalog) {
+        if (catalog.databases().size() >= CatalogStore.DATABASES_MAX) {
+            throw SqlError.of(
+                            SqlState.PROGRAM_LIMIT_EXCEEDED,
+                            "a virtual cluster can have at most " + CatalogStore.DATABASES_MAX
+                                    + " databases")
+                    .hint("Drop a database, or use another virtual cluster.")
+                    .toException();
+        }
+    }
+
+    Promise<String> drop(
+            Statement.DropDatabase drop, KvTransaction transaction, SchemaSession session) {
+        if (session.isSafeUpdates() && drop.name().text().equals(session.database())) {
+            throw unsafe("DROP DATABASE on current database");
+        }
+        return store.load(transaction).map(catalog -> {
+            if (drop.isIfExists() && catalog.database(drop.name().text()).isEmpty()) {
+                return drop.tag();
+            }
+            DatabaseDescriptor database = TableNames.database(catalog, drop.name());
+            if (database.equals(DatabaseDescriptor.SYSTEM)) {
+                throw new SqlException(
+                        SqlState.INSUFFICIENT_PRIVILEGE,
+                        "permission denied: database \"system\" cannot be dropped",
+                        drop.name().position());
+            }
+            Collection<TableDescriptor> tables = catalog.tables(database.id());
+            if (!tables.isEmpty()) {
+                checkMayCascade(drop, session);
+            }
+            tables.forEach(
+                    table -> store.drop(transaction, table.id(), catalog.qualifiedName(table)));
+            store.dropDatabase(transaction, database);
+            return drop.tag();
+        });
+    }
+
+    private static void checkMayCascade(Statement.DropDatabase drop, SchemaSession session) {
+        if (drop.behavior() == DropBehavior.RESTRICT) {
+            throw SqlError.of(
+                            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+                            "database \"" + drop.name().text()
+                                    + "\" is not empty and RESTRICT was specified")
+                    .at(drop.name().position())
+                    .hint("Drop its tables first, or use CASCADE.")
+                    .toException();
+        }
+        if (drop.behavior() == DropBehavior.DEFAULT && session.isSafeUpdates()) {
+            throw unsafe("DROP DATABASE on non-empty database without explicit CASCADE");
+        }
+    }
+
+    private static SqlException unsafe(String what) {
+        return new SqlException(SqlState.WARNING, "rejected (sql_safe_updates = true): " + what);
+    }
+
+    /** Databases have neither owners nor regions; {@code pg_database} names root too. */
+    static SchemaStatements.Table show(CatalogSnapshot catalog) {
+        List<Output> outputs = List.of(
+                new Output("database_name", SqlType.STRING),
+                new Output("owner", SqlType.STRING),
+                new Output("primary_region", SqlType.STRING),
+                new Output("secondary_region", SqlType.STRING),
+                new Output(
+                        "regions",
+                        SqlType.of(Types.arrayOf(SqlType.STRING.kind()).orElseThrow())),
+                new Output("survival_goal", SqlType.STRING));
+        List<Object[]> rows = new ArrayList<>();
+        for (DatabaseDescriptor database : catalog.databases()) {
+            rows.add(new Object[] {
+                database.name(), "root", Null.NULL, Null.NULL, new SqlArray(List.of()), Null.NULL
+            });
+        }
+        return new SchemaStatements.Table(outputs, rows);
+    }
+}
