@@ -33,8 +33,9 @@ public record BatchRequest(
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("a batch needs a request");
         }
-        if (requests.size() > 1 && requests.stream().anyMatch(KvRequest.Admin.class::isInstance)) {
-            throw new IllegalArgumentException("an admin request must be alone in its batch");
+        if (requests.size() > 1 && requests.stream().anyMatch(KvRequest::isAboutRange)) {
+            throw new IllegalArgumentException(
+                    "a request about a range must be alone in its batch");
         }
     }
 

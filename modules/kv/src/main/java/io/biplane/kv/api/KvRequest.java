@@ -56,6 +56,12 @@ public sealed interface KvRequest {
     /** Stops enforcing the split at the key, which must be the start of a range. */
     record Unsplit(Key key) implements Admin {}
 
+    /**
+     * Describes the range that holds the key. It is the only request of its batch, and is answered
+     * by {@link KvResponse.RangeInfo}.
+     */
+    record RangeStats(Key key) implements KvRequest {}
+
     /** The keys the request touches. */
     default Span span() {
         return KvRequestSpans.of(this);
@@ -66,6 +72,11 @@ public sealed interface KvRequest {
         return this instanceof Get
                 || this instanceof Scan
                 || this instanceof Refresh
-                || this instanceof Admin;
+                || isAboutRange();
+    }
+
+    /** Whether it concerns a range as a whole, and so must be alone in its batch. */
+    default boolean isAboutRange() {
+        return this instanceof Admin || this instanceof RangeStats;
     }
 }

@@ -33,6 +33,9 @@ final class KvRequestSpans {
         if (request instanceof KvRequest.ConditionalPut put) {
             return put.key();
         }
+        if (request instanceof KvRequest.RangeStats stats) {
+            return stats.key();
+        }
         if (request instanceof KvRequest.Admin admin) {
             return admin.key();
         }

@@ -1,5 +1,6 @@
 package io.biplane.kv.api;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
 
 import java.util.List;
@@ -21,6 +22,25 @@ public sealed interface KvResponse {
             rows = List.copyOf(rows);
         }
     }
+
+    /**
+     * A range as its leaseholder has it.
+     *
+     * @param keyCount keys with any version
+     * @param liveCount keys whose newest version is a value
+     * @param versionCount versions of all keys, tombstones included
+     * @param liveBytes keys and newest values of the live keys
+     * @param totalBytes keys, timestamps and values of all versions
+     */
+    record RangeInfo(
+            RangeDescriptor descriptor,
+            NodeId leaseholder,
+            long keyCount,
+            long liveCount,
+            long versionCount,
+            long liveBytes,
+            long totalBytes)
+            implements KvResponse {}
 
     /** One live key. */
     record Row(Key key, byte[] value) {}

@@ -26,6 +26,7 @@ public final class BatchCodec {
     private static final int REFRESH = 7;
     private static final int SPLIT = 8;
     private static final int UNSPLIT = 9;
+    private static final int RANGE_STATS = 10;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -75,6 +76,8 @@ public final class BatchCodec {
             out.u8(SPLIT).varKey(split.key()).timestamp(split.enforcedUntil());
         } else if (request instanceof KvRequest.Unsplit unsplit) {
             out.u8(UNSPLIT).varKey(unsplit.key());
+        } else if (request instanceof KvRequest.RangeStats stats) {
+            out.u8(RANGE_STATS).varKey(stats.key());
         } else {
             throw InvariantViolation.noCase(request);
         }
@@ -113,6 +116,7 @@ public final class BatchCodec {
                 new KvRequest.ConditionalPut(in.varKey(), in.varBytes(), in.varBytes());
             case REFRESH -> new KvRequest.Refresh(readSpan(in), in.timestamp());
             case SPLIT -> new KvRequest.Split(in.varKey(), in.timestamp());
+            case RANGE_STATS -> new KvRequest.RangeStats(in.varKey());
             case UNSPLIT -> new KvRequest.Unsplit(in.varKey());
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no request of kind " + kind);

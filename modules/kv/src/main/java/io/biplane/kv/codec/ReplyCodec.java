@@ -35,6 +35,7 @@ public final class ReplyCodec {
     private static final int VALUE = 1;
     private static final int ROWS = 2;
     private static final int DONE = 3;
+    private static final int RANGE_INFO = 4;
 
     /** Length and kind of a response. */
     private static final int RESPONSE_BYTES_MIN = 2;
@@ -104,6 +105,14 @@ public final class ReplyCodec {
             rows.resume().ifPresent(out::varKey);
         } else if (response instanceof KvResponse.Done) {
             out.u8(DONE);
+        } else if (response instanceof KvResponse.RangeInfo info) {
+            RangeCodec.write(out.u8(RANGE_INFO), info.descriptor());
+            out.varint(info.leaseholder().value())
+                    .varint(info.keyCount())
+                    .varint(info.liveCount())
+                    .varint(info.versionCount())
+                    .varint(info.liveBytes())
+                    .varint(info.totalBytes());
         } else {
             throw InvariantViolation.noCase(response);
         }
@@ -175,6 +184,15 @@ public final class ReplyCodec {
             case VALUE -> new KvResponse.Value(readValue(in));
             case ROWS -> readRows(in);
             case DONE -> KvResponse.Done.INSTANCE;
+            case RANGE_INFO ->
+                new KvResponse.RangeInfo(
+                        RangeCodec.readDescriptor(in),
+                        new NodeId(in.varint32()),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.varint(),
+                        in.varint());
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no response of kind " + kind);
         };

@@ -85,6 +85,13 @@ public final class KeyPrinter {
             if (length.isPresent()) {
                 text.append('/').append(OrderedNumbers.valueAt(bytes, at));
                 at += length.getAsInt();
+            } else if (negativeWidth(bytes, at) > 0) {
+                int end = at + 1 + negativeWidth(bytes, at);
+                long value = -1;
+                for (at++; at < end; at++) {
+                    value = value << 8 | (bytes[at] & 0xff);
+                }
+                text.append('/').append(value);
             } else if ((bytes[at] & 0xff) == BYTES_MARKER) {
                 int end = at + 1;
                 while (end < bytes.length && bytes[end] != 0) {
@@ -97,6 +104,12 @@ public final class KeyPrinter {
             }
         }
         return text.toString();
+    }
+
+    /** How many bytes follow the marker of a negative integer; 0 if none begins here. */
+    private static int negativeWidth(byte[] bytes, int at) {
+        int width = OrderedNumbers.ZERO_BYTE - (bytes[at] & 0xff);
+        return width >= 1 && width <= Long.BYTES && at + width < bytes.length ? width : 0;
     }
 
     private static String escaped(byte[] bytes, int from) {

@@ -17,6 +17,11 @@ public record TenantAccess(ServiceMode mode, Set<Capability> granted) {
         granted = Collections.unmodifiableSet(copy);
     }
 
+    /** Every capability under the given mode. */
+    public static TenantAccess unrestricted(ServiceMode mode) {
+        return new TenantAccess(mode, EnumSet.allOf(Capability.class));
+    }
+
     /** The default capabilities under the given mode. */
     public static TenantAccess of(ServiceMode mode) {
         EnumSet<Capability> granted = EnumSet.noneOf(Capability.class);

@@ -8,6 +8,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
@@ -29,6 +30,7 @@ import io.biplane.kvserver.evaluate.GarbageCollection;
 import io.biplane.kvserver.evaluate.Latches;
 import io.biplane.kvserver.lease.LeaseAdvice;
 import io.biplane.kvserver.proposal.Proposals;
+import io.biplane.storage.engine.SpanStatistics;
 import io.biplane.storage.engine.WriteBatch;
 
 import java.util.ArrayDeque;
@@ -276,6 +278,12 @@ final class Requests {
             splitter.evaluate(admin, readSummary(), latched(ticket, execute));
             return;
         }
+        if (execute.batch().requests().get(0) instanceof KvRequest.RangeStats) {
+            context.services().charge(context.costs().readNanos());
+            answer(execute, rangeInfo(state.descriptor()));
+            release(ticket);
+            return;
+        }
         Evaluation evaluation =
                 evaluator.evaluate(execute.batch(), state.descriptor(), clock().now());
         context.observer().serves(context.self(), state, evaluation.at());
@@ -292,6 +300,21 @@ final class Requests {
             reading.put(ticket, new Reading(execute, evaluation, leaseSequence()));
             context.services().disk().transfer(missedBytes, () -> read.accept(ticket));
         }
+    }
+
+    private BatchReply rangeInfo(RangeDescriptor range) {
+        Timestamp now = clock().now();
+        SpanStatistics held = context.engine().statistics(range.span(), now);
+        return new BatchReply.Ok(
+                List.of(new KvResponse.RangeInfo(
+                        range,
+                        context.self(),
+                        held.keys(),
+                        held.liveKeys(),
+                        held.versions(),
+                        held.liveBytes(),
+                        held.totalBytes())),
+                now);
     }
 
     private RangeSplitter.Latched latched(long ticket, Replica.Execute execute) {

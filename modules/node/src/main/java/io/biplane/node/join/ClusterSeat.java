@@ -5,7 +5,6 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
-import io.biplane.base.id.TenantId;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
@@ -21,7 +20,6 @@ import java.util.Optional;
  * @param node who it is
  * @param version active storage cluster version at that time
  * @param meta where range addressing was
- * @param lastTenant the highest virtual cluster whose keyspace ends at a range border
  * @param nodes whom it may speak to
  */
 public record ClusterSeat(
@@ -29,7 +27,7 @@ public record ClusterSeat(
         NodeId node,
         ClusterVersion version,
         RangeDescriptor meta,
-        TenantId lastTenant,
+
         List<NodeDescriptor> nodes) {
     private static final int FORMAT = 1;
 
@@ -71,7 +69,7 @@ public record ClusterSeat(
                 .varint(node.value())
                 .text(version.toString());
         RangeCodec.write(out, meta);
-        out.varint(lastTenant.value()).varint(nodes.size());
+        out.varint(nodes.size());
         nodes.forEach(each -> each.write(out));
     }
 
@@ -81,17 +79,17 @@ public record ClusterSeat(
         NodeId node = new NodeId(in.varint32());
         ClusterVersion version = ClusterVersion.parse(in.text(ClusterVersion.TEXT_LENGTH_MAX));
         RangeDescriptor meta = RangeCodec.readDescriptor(in);
-        TenantId lastTenant = new TenantId(in.varint());
+
         int count = in.count(1);
         List<NodeDescriptor> nodes = new ArrayList<>(in.room(count));
         for (int i = 0; i < count; i++) {
             nodes.add(NodeDescriptor.read(in));
         }
-        return new ClusterSeat(cluster, node, version, meta, lastTenant, nodes);
+        return new ClusterSeat(cluster, node, version, meta, nodes);
     }
 
     /** The same with what is known of the nodes now. */
     public ClusterSeat with(List<NodeDescriptor> known) {
-        return new ClusterSeat(cluster, node, version, meta, lastTenant, known);
+        return new ClusterSeat(cluster, node, version, meta, known);
     }
 }

@@ -3,8 +3,6 @@ package io.biplane.node.supervisor;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
-import io.biplane.base.id.TenantId;
-import io.biplane.base.key.Key;
 import io.biplane.base.random.Latency;
 import io.biplane.kv.address.Locality;
 import io.biplane.kv.address.NodeDescriptor;
@@ -13,13 +11,11 @@ import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.join.ClusterSeat;
-import io.biplane.sql.types.KeyEncoding;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * What a node's process is started with. Who it is lies on its disk; only on an empty one does the
@@ -70,12 +66,7 @@ public record NodeBoot(
                 SortedMap<String, String> settings) {
             return new Founder(
                     new ClusterSeat(
-                            cluster,
-                            node,
-                            version,
-                            plan.rangeOf(Keyspace.META.start()),
-                            lastTenant(plan),
-                            nodes),
+                            cluster, node, version, plan.rangeOf(Keyspace.META.start()), nodes),
                     plan,
                     settings);
         }
@@ -119,19 +110,5 @@ public record NodeBoot(
     /** Its share of how the cluster began. */
     BootstrapPlan plan() {
         return origin instanceof Founder founder ? founder.plan() : BootstrapPlan.NONE;
-    }
-
-    /**
-     * The highest virtual cluster whose keyspace ends at a range border; the system's if there is
-     * no border.
-     */
-    private static TenantId lastTenant(BootstrapPlan plan) {
-        TreeSet<Key> starts = new TreeSet<>();
-        plan.seeds().forEach(seed -> starts.add(seed.descriptor().span().start()));
-        long last = TenantId.SYSTEM.value() + 1;
-        while (starts.contains(KeyEncoding.tenantPrefix(last + 2))) {
-            last++;
-        }
-        return last > TenantId.SYSTEM.value() + 1 ? new TenantId(last) : TenantId.SYSTEM;
     }
 }

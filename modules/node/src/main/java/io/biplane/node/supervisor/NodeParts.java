@@ -168,7 +168,6 @@ final class NodeParts {
                 node,
                 kv.views().version().current(),
                 seat.meta(),
-                seat.lastTenant(),
                 clock.nodes().descriptors());
     }
 
@@ -242,7 +241,6 @@ final class NodeParts {
                         maxOffsetNanos(),
                         config().routing().sendTimeoutNanos(),
                         ids,
-                        seat.lastTenant(),
                         this::isLive),
                 questions,
                 SqlCostModel.defaults(),

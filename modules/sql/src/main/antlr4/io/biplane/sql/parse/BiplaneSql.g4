@@ -25,6 +25,8 @@ statement
     | dropIndex
     | showTables
     | databaseStatement
+    | showRanges
+    | alterRanges
     | transaction
     | virtualCluster
     | clusterSetting
@@ -182,6 +184,20 @@ databaseStatement
     ;
 
 databaseOption : name LIMIT? EQ? settingValue ;
+
+// ---- ranges ----
+
+/** AT, DETAILS and EXPIRATION are matched as names, so that they stay usable as bare aliases. */
+showRanges
+    : SHOW RANGES (FROM (relation | CURRENT_CATALOG | DATABASE database=name))? (WITH option=name)?
+    ;
+
+alterRanges
+    : ALTER relation SPLIT at=name select (WITH option=name expr)?
+    | ALTER relation UNSPLIT (ALL | at=name select)
+    ;
+
+relation : TABLE tableName | INDEX (tableName AT_SIGN)? name ;
 
 // ---- session ----
 
@@ -406,6 +422,7 @@ nonReserved
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
+    | RANGES | SPLIT | UNSPLIT
     ;
 
 // ---- tokens ----
@@ -413,6 +430,7 @@ nonReserved
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
+RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ;
 ABORT : 'abort' ; ALL : 'all' ; ALTER : 'alter' ; ANALYZE : 'analyze' ; AND : 'and' ;
 ANY : 'any' ; ARRAY : 'array' ; AS : 'as' ; ASC : 'asc' ;
 BEGIN : 'begin' ; BETWEEN : 'between' ; BOTH : 'both' ; BY : 'by' ; CASCADE : 'cascade' ; CASE : 'case' ;

@@ -1,6 +1,9 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.key.Span;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
 
 /**
@@ -48,6 +51,20 @@ public interface ControlPlane {
      * @param tag of the statement, for the message
      */
     default Promise<Boolean> checkAdmin(String tag) {
+        return Promise.ready(true);
+    }
+
+    /**
+     * The session's access to ranges; fails with 42501 if it may not run {@code statement}. By
+     * default there are no ranges.
+     */
+    default Promise<RangePort> ranges(RangeStatement statement) {
+        return Promise.failed(SqlError.unsupported(
+                statement.tag() + " without a cluster", "Connect to a node.", 0));
+    }
+
+    /** Whether {@code span} lies in one range. By default it does. */
+    default Promise<Boolean> isInOneRange(Span span) {
         return Promise.ready(true);
     }
 

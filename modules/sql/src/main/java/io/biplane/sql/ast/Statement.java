@@ -10,7 +10,11 @@ import java.util.Optional;
 
 /** One statement as written. */
 public sealed interface Statement
-        permits Statement.Plannable, Statement.Schema, Statement.Session, ControlStatement {
+        permits Statement.Plannable,
+                Statement.Schema,
+                Statement.Session,
+                ControlStatement,
+                RangeStatement {
     /** Statements that are bound against the catalog and planned. */
     sealed interface Plannable extends Statement {}
 
@@ -62,6 +66,16 @@ public sealed interface Statement
 
     record Delete(
             TableName table, Optional<String> alias, Optional<Expr> where, List<Item> returning)
+            implements Plannable {}
+
+    /**
+     * The query within SPLIT AT or UNSPLIT AT. Its rows hold values of the first key columns of an
+     * index, and then the expiration or NULL.
+     *
+     * @param position where {@code rows} begins
+     */
+    record SplitPoints(
+            RangeStatement.Relation relation, Select rows, Optional<Expr> expiration, int position)
             implements Plannable {}
 
     /** Statements that read or change the catalog. */

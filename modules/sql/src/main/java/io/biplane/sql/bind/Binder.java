@@ -80,6 +80,9 @@ public final class Binder {
         if (statement instanceof Statement.Select select) {
             return new QueryBinder(context).bind(select);
         }
+        if (statement instanceof Statement.SplitPoints points) {
+            return new SplitPointsBinder(context, points).bind();
+        }
         ChangeBinder changes = new ChangeBinder(context);
         if (statement instanceof Statement.Insert insert) {
             return changes.insert(insert);

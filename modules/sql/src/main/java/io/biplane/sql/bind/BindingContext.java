@@ -1,6 +1,7 @@
 package io.biplane.sql.bind;
 
 import io.biplane.sql.ast.Query.TableName;
+import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -64,6 +65,13 @@ final class BindingContext {
 
     Parameters parameters() {
         return shared.parameters;
+    }
+
+    /** The index that a range statement names; the plan depends on its table. */
+    IndexNames.Resolved index(RangeStatement.Relation relation) {
+        IndexNames.Resolved index = IndexNames.resolve(shared.catalog, shared.database, relation);
+        shared.tables.add(index.table());
+        return index;
     }
 
     List<TableDescriptor> tables() {

@@ -2,13 +2,12 @@ package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -75,7 +74,16 @@ final class IndexStatements {
             TableDescriptor changed = IndexDefinitions.add(
                     table, create.index(), looks.isEmpty(), session.settings());
             IndexDescriptor added = changed.indexes().get(changed.indexes().size() - 1);
-            return change(transaction, table, changed, "CREATE INDEX")
+            // A table of this transaction has no splits but those of a scenario's layout.
+            Promise<Boolean> fits = made.contains(table.id())
+                    ? Promise.ready(true)
+                    : session.isInOneRange().apply(table);
+            return fits.flatMap(isInOneRange -> isInOneRange
+                            ? change(transaction, table, changed, "CREATE INDEX")
+                            : Promise.failed(SqlError.unsupported(
+                                    "CREATE INDEX on a table in several ranges",
+                                    "A row and its index entries must share a range. Create a new table with the index.",
+                                    0)))
                     .then(tag -> isHalfDone(changed, added, true));
         });
     }
@@ -86,10 +94,7 @@ final class IndexStatements {
             if (table.isEmpty() && drop.isIfExists()) {
                 return Promise.ready("DROP INDEX");
             }
-            TableDescriptor found = table.orElseThrow(() -> new SqlException(
-                    SqlState.UNDEFINED_OBJECT,
-                    "index \"" + drop.index().text() + "\" does not exist",
-                    drop.index().position()));
+            TableDescriptor found = table.orElseThrow(() -> IndexNames.undefined(drop.index()));
             IndexDescriptor index = found.index(drop.index().text()).orElseThrow();
             TableDescriptor changed = looks.isEmpty()
                     ? found.without(index.name())
@@ -132,15 +137,7 @@ final class IndexStatements {
                         .stream()
                         .filter(table -> table.index(index.text()).isPresent())
                         .toList();
-        if (owners.size() > 1) {
-            throw SqlError.of(
-                            SqlState.AMBIGUOUS_COLUMN,
-                            "index name \"" + index.text() + "\" is ambiguous")
-                    .at(index.position())
-                    .hint("Write the table before it: " + owners.get(0).name() + "@" + index.text())
-                    .toException();
-        }
-        return owners.stream().findFirst();
+        return IndexNames.onlyOwner(owners, index);
     }
 
     private Promise<String> change(

@@ -1,11 +1,13 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +19,7 @@ import java.util.function.Supplier;
  * @param searchPath the schemas of {@code search_path} that exist
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
+ * @param isInOneRange whether a table and all its indexes share a range
  */
 @NullMarked
 public record SchemaSession(
@@ -24,4 +27,5 @@ public record SchemaSession(
         String database,
         boolean isSafeUpdates,
         List<String> searchPath,
-        Supplier<Promise<?>> leaseWait) {}
+        Supplier<Promise<?>> leaseWait,
+        Function<TableDescriptor, Promise<Boolean>> isInOneRange) {}

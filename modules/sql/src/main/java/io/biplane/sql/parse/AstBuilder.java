@@ -61,6 +61,12 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.ShowTablesContext show) {
             return showTables(show);
         }
+        if (kind instanceof BiplaneSqlParser.ShowRangesContext show) {
+            return RangeBuilder.show(show);
+        }
+        if (kind instanceof BiplaneSqlParser.AlterRangesContext alter) {
+            return RangeBuilder.alter(alter, exprs);
+        }
         if (kind instanceof BiplaneSqlParser.VirtualClusterContext cluster) {
             return ControlBuilder.virtualCluster(cluster);
         }

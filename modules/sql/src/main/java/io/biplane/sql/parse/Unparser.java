@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
+import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 
 import java.util.ArrayList;
@@ -61,6 +62,9 @@ public final class Unparser {
         }
         if (statement instanceof Statement.Session session) {
             return session(session);
+        }
+        if (statement instanceof RangeStatement ranges) {
+            return RangeUnparser.unparse(ranges);
         }
         return ((ControlStatement) statement).text(QUOTING);
     }

@@ -18,7 +18,8 @@ final class UnsupportedStatements {
     /**
      * Statements with one remedy.
      *
-     * @param heads first words; none begins a statement that is supported
+     * @param heads first words; none begins a supported statement, except with one of
+     *     {@link #RANGE_ACTIONS}
      */
     record Group(String remedy, List<String> heads) {
         Group(String remedy, String... heads) {
@@ -124,8 +125,10 @@ final class UnsupportedStatements {
                     "show experimental_fingerprints",
                     "show jobs",
                     "show range",
-                    "show ranges",
                     "show sessions"));
+
+    /** What may follow the name in ALTER TABLE and ALTER INDEX. */
+    private static final List<String> RANGE_ACTIONS = List.of("split", "unsplit");
 
     /** Words of the longest head. */
     private static final int HEAD_WORDS = 3;
@@ -137,7 +140,7 @@ final class UnsupportedStatements {
 
     static void check(List<? extends Token> tokens) {
         Token first = tokens.get(0);
-        if (first.getType() == Token.EOF) {
+        if (first.getType() == Token.EOF || altersRanges(tokens)) {
             return;
         }
         StringBuilder begun = new StringBuilder();
@@ -145,6 +148,17 @@ final class UnsupportedStatements {
             begun.append(begun.isEmpty() ? "" : " ").append(word(token));
             check(begun.toString(), first.getStartIndex() + 1);
         }
+    }
+
+    private static boolean altersRanges(List<? extends Token> tokens) {
+        if (tokens.get(0).getType() != BiplaneSqlLexer.ALTER) {
+            return false;
+        }
+        int action = 3;
+        while (action < tokens.size() && List.of(".", "@").contains(word(tokens.get(action)))) {
+            action += 2;
+        }
+        return action < tokens.size() && RANGE_ACTIONS.contains(word(tokens.get(action)));
     }
 
     private static Map<String, String> remedies() {

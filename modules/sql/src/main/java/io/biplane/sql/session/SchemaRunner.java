@@ -21,6 +21,7 @@ import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.pgcatalog.SystemCatalog;
+import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.List;
@@ -72,7 +73,10 @@ final class SchemaRunner {
                 variables.database(),
                 variables.isOn("sql_safe_updates"),
                 SystemCatalog.searchPath(view),
-                () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()));
+                () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
+                table -> bounds.cancellation()
+                        .orCancelled(controlPlane.isInOneRange(
+                                KeyEncoding.tableSpan(server.tenantPrefix(), table.id()))));
     }
 
     Promise<StatementResult> run(Statement.Schema statement, WorkCounters work) {

@@ -4,6 +4,7 @@ import io.biplane.base.invariant.Invariant;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
@@ -446,7 +447,8 @@ public final class SqlSession {
             create.ignored().forEach(name -> notices.add(Notice.ignored(name.text())));
         }
         if (statement instanceof Statement.CreateIndex
-                || statement instanceof Statement.DropIndex) {
+                || statement instanceof Statement.DropIndex
+                || statement instanceof RangeStatement range && range.isChange()) {
             transaction.endIfUntouched();
         } else if (!(statement instanceof Statement.Begin)) {
             joinBatch();

@@ -6,6 +6,7 @@ import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
 import io.biplane.sql.bind.Binder;
@@ -50,6 +51,7 @@ final class StatementRunner {
     private final PlanSource plans;
     private final QueryRunner queries;
     private final SchemaRunner schema;
+    private final RangeRunner ranges;
     private final StatementBounds bounds;
     private final SessionContext view;
 
@@ -68,6 +70,7 @@ final class StatementRunner {
         this.bounds = bounds;
         this.plans = new PlanSource(server, connection, bounds);
         this.queries = new QueryRunner(server, ports, transaction, view, plans, bounds);
+        this.ranges = new RangeRunner(server, controlPlane, transaction, variables, plans, bounds);
         this.schema = new SchemaRunner(server, ports, transaction, view, plans, bounds);
     }
 
@@ -79,6 +82,15 @@ final class StatementRunner {
         }
         if (statement instanceof Statement.Explain explain) {
             return explain(explain, prepared, parameters, work);
+        }
+        if (statement instanceof RangeStatement range) {
+            if (range.isChange()) {
+                checkAlone(range.tag());
+            }
+            return ranges.run(
+                    range,
+                    points -> queries.run(request(points, prepared), parameters, work),
+                    work);
         }
         if (!parameters.isEmpty()) {
             throw new SqlException(
@@ -106,6 +118,7 @@ final class StatementRunner {
                 prepared.declared(),
                 variables.textSettings(),
                 prepared.parsed().statement() instanceof Statement.Explain
+                                || statement instanceof Statement.SplitPoints
                         ? List.of()
                         : prepared.description().columns(),
                 prepared.description().parameterTypes());
@@ -250,6 +263,14 @@ final class StatementRunner {
         if (statement instanceof ControlStatement control && !control.isChange()) {
             return control(control, work).map(StatementRunner::described);
         }
+        if (statement instanceof RangeStatement range) {
+            return RangeRunner.points(range)
+                    .map(points -> plans.plan(
+                                    request(points, prepared), transaction.changedCatalog(), work)
+                            .map(compiled -> compiled.plan().parameterTypes()))
+                    .orElseGet(() -> Promise.ready(List.of()))
+                    .map(types -> new StatementDescription(types, RangeRunner.columns(range)));
+        }
         if (!(statement instanceof Statement.Plannable plannable)) {
             return Promise.ready(StatementDescription.EMPTY);
         }
@@ -320,17 +341,21 @@ final class StatementRunner {
         }
     }
 
-    private void checkAlone(ControlStatement statement) {
+    private void checkAlone(String tag) {
         if (transaction.state() == SessionState.IN_TRANSACTION) {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION,
-                    statement.tag() + " cannot be used inside a multi-statement transaction");
+                    tag + " cannot be used inside a multi-statement transaction");
         }
         if (variables.isReadOnly()) {
             throw new SqlException(
                     SqlState.READ_ONLY_TRANSACTION,
-                    "cannot execute " + statement.tag() + " in a read-only transaction");
+                    "cannot execute " + tag + " in a read-only transaction");
         }
+    }
+
+    private void checkAlone(ControlStatement statement) {
+        checkAlone(statement.tag());
         if (statement.dangerousLoss().isPresent() && variables.isOn("sql_safe_updates")) {
             throw new SqlException(
                     SqlState.WARNING,

@@ -8,11 +8,16 @@ import io.biplane.sql.exec.KvConnection;
  *
  * @param user in whose name: the session's, or {@link #NODE_USER}
  * @param kv the session's own way to the ranges
+ * @param ranges lists and changes them
  * @param coordinator the session's own way to the node
  * @param server what the session's server knows
  */
 public record ControlContext(
-        String user, KvConnection kv, CoordinatorPort coordinator, ServerView server) {
+        String user,
+        KvConnection kv,
+        Ranges ranges,
+        CoordinatorPort coordinator,
+        ServerView server) {
     /** In whose name a server works by itself. Source: CockroachDB {@code username.NodeUser}. */
     public static final String NODE_USER = "node";
 }

@@ -102,14 +102,19 @@ public record ControlState(
     }
 
     /**
-     * What the wall is to know. A virtual cluster with shared service may do everything it is
-     * capable of by default.
+     * What the wall is to know. A virtual cluster with shared service has every capability. Source:
+     * docs/reference/virtual-clusters.md §7.
      */
     public TenantDirectory directory() {
         TreeMap<TenantId, TenantAccess> access = new TreeMap<>();
         for (TenantRecord tenant : tenants.values()) {
             if (!tenant.id().isSystem()) {
-                access.put(tenant.id(), TenantAccess.of(tenant.serviceMode()));
+                ServiceMode mode = tenant.serviceMode();
+                access.put(
+                        tenant.id(),
+                        mode == ServiceMode.SHARED
+                                ? TenantAccess.unrestricted(mode)
+                                : TenantAccess.of(mode));
             }
         }
         return new TenantDirectory(access);

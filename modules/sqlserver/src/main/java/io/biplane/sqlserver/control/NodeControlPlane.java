@@ -1,8 +1,11 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -56,6 +59,17 @@ public final class NodeControlPlane
     @Override
     public Promise<Boolean> awaitLeases() {
         return LeaseHolders.await(context);
+    }
+
+    @Override
+    public Promise<RangePort> ranges(RangeStatement statement) {
+        RangeRules.check(statement, context.server());
+        return checkAdmin(statement.tag()).map(allowed -> context.ranges());
+    }
+
+    @Override
+    public Promise<Boolean> isInOneRange(Span span) {
+        return context.ranges().descriptors(span).map(ranges -> ranges.size() == 1);
     }
 
     @Override

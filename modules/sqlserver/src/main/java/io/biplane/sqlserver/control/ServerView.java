@@ -3,6 +3,7 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
@@ -32,14 +33,14 @@ public interface ServerView {
 
     HostServices services();
 
+    /** The nodes of the cluster. */
+    AddressBook nodes();
+
     /** The node's; rows of SQL servers expire by it. */
     HybridClock clock();
 
     /** The users that a statement has left, by name; for what this server's sessions show. */
     void users(SortedMap<String, UserRecord> users);
-
-    /** The highest virtual cluster whose keyspace ends at a range border. */
-    TenantId lastTenant();
 
     /** Active version of the virtual cluster. */
     default ClusterVersion version() {

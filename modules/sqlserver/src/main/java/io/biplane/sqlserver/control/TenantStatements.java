@@ -3,6 +3,9 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
@@ -73,9 +76,9 @@ final class TenantStatements {
     }
 
     /**
-     * The new virtual cluster's own rows come first, in its own range; its row in
-     * {@code system.tenants} makes it exist. A crash between the two leaves rows that the next
-     * attempt overwrites.
+     * The new virtual cluster's span is split off first, then its own rows are written; its row in
+     * {@code system.tenants} makes it exist. A crash in between leaves splits and rows that the
+     * next attempt repeats.
      */
     static Promise<ControlReply> create(
             ControlContext context, ControlStatement.CreateVirtualCluster statement) {
@@ -90,14 +93,12 @@ final class TenantStatements {
 
     private static Promise<ControlReply> create(
             ControlContext context, TenantId id, ControlStatement.CreateVirtualCluster statement) {
-        if (id.compareTo(context.server().lastTenant()) > 0) {
-            return Promise.failed(SqlError.unsupported(
-                    "virtual cluster " + id.value() + ", which needs a split,",
-                    "Ids are not used again: begin with more in the scenario.",
-                    0));
-        }
-        return Transactions.run(
-                        context.kv(), transaction -> addOwnRowsIfFree(context, transaction, id))
+        Span span = TenantKeys.span(id);
+        return context.ranges()
+                .split(span.end(), Timestamp.ZERO)
+                .flatMap(done -> context.ranges().split(span.start(), Timestamp.ZERO))
+                .flatMap(done -> Transactions.run(
+                        context.kv(), transaction -> addOwnRowsIfFree(context, transaction, id)))
                 .flatMap(done -> Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)

@@ -34,6 +34,7 @@ import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.NodeControlPlane;
+import io.biplane.sqlserver.control.Ranges;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowProtocol;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -117,7 +118,12 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                         CoordinatorClient.Answer.class, SessionProtocol.CoordinatorAnswered::new));
         coordinator.onAsk(question -> latest.ifPresent(
                 statement -> services().reached(SqlStage.COORDINATE, question, statement)));
-        ControlContext control = new ControlContext(client.user(), kv, coordinator, setup.server());
+        ControlContext control = new ControlContext(
+                client.user(),
+                kv,
+                new Ranges(kv.tenant(), kv::send, setup.server().nodes()),
+                coordinator,
+                setup.server());
         this.turns = new SessionTurns(services(), setup.costs(), context.getSelf());
         NodeControlPlane plane =
                 new NodeControlPlane(control, () -> client.userCheck().apply(kv));

@@ -3,6 +3,7 @@ package io.biplane.sqlserver.tenant;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
@@ -146,8 +147,8 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public TenantId lastTenant() {
-        return setup.storage().lastTenant();
+    public AddressBook nodes() {
+        return setup.nodes();
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.control.Ranges;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowPeers;
@@ -140,7 +141,14 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 setup.costs());
 
         this.instance = new SqlInstance(
-                setup, new ControlContext(ControlContext.NODE_USER, kv, coordinator, state), kv);
+                setup,
+                new ControlContext(
+                        ControlContext.NODE_USER,
+                        kv,
+                        new Ranges(kv.tenant(), kv::send, setup.nodes()),
+                        coordinator,
+                        state),
+                kv);
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
         this.drainer = new ServerDrainer(setup, state, instance, new DrainHands());
         this.sessions = new ClientSessions(

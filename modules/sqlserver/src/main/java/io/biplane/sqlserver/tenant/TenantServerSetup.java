@@ -49,7 +49,6 @@ public record TenantServerSetup(
      * @param maxOffsetNanos greatest difference of two nodes' clocks
      * @param rpcTimeoutNanos a peer that answers no ping for so long is given up
      * @param ids names transactions
-     * @param lastTenant the highest virtual cluster whose keyspace ends at a range border
      * @param isLive whether a node's liveness record, as known here, has not run out
      */
     public record Storage(
@@ -58,6 +57,6 @@ public record TenantServerSetup(
             long maxOffsetNanos,
             long rpcTimeoutNanos,
             ProcessIds ids,
-            TenantId lastTenant,
+
             Predicate<NodeId> isLive) {}
 }

@@ -214,8 +214,12 @@ public final class KvPort implements KvConnection {
         if (reply instanceof BatchReply.CrossRange crossRange) {
             return SqlError.unsupported(
                     "a transaction that writes to several ranges (" + crossRange.message() + ")",
-                    "Write the rows of each range in a transaction of its own.",
+                    "Write the rows of each range in a transaction of its own, which reads only that range."
+                            + " SHOW RANGES lists the borders.",
                     0);
+        }
+        if (reply instanceof BatchReply.Rejected rejected) {
+            return SqlError.of(SqlState.UNCATEGORIZED, rejected.message());
         }
         if (reply instanceof BatchReply.ConditionFailed failed) {
             return retry("condition failed at " + failed.key());

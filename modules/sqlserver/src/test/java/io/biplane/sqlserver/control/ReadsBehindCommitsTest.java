@@ -12,6 +12,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.admin.ControlPlane;
@@ -43,6 +44,7 @@ class ReadsBehindCommitsTest {
             new ControlContext(
                     UserRecord.ROOT,
                     options -> new LastTransaction(),
+                    new Ranges(TenantId.SYSTEM, batch -> Promise.pending(), null),
                     request -> Promise.ready(Optional.empty()),
                     new Server(HostServices.of(sim.addHost("n1", HostSpec.defaults())
                             .boot(services -> Behaviors.empty())))),
@@ -176,8 +178,8 @@ class ReadsBehindCommitsTest {
         public void users(SortedMap<String, UserRecord> users) {}
 
         @Override
-        public TenantId lastTenant() {
-            return TenantId.SYSTEM;
+        public AddressBook nodes() {
+            throw new UnsupportedOperationException();
         }
     }
 }

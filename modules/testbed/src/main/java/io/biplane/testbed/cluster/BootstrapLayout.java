@@ -12,6 +12,7 @@ import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.bootstrap.RangeSeed;
@@ -49,13 +50,6 @@ final class BootstrapLayout {
     static final long FIRST_APPLICATION_TENANT = 3;
     /** Replicas of meta, liveness and system ranges. Source: docs/reference/operations.md §7. */
     private static final int SYSTEM_REPLICATION = 5;
-
-    /**
-     * Borders of virtual clusters to come. A range never straddles a border, and ranges do not
-     * split by themselves yet, so the borders of the next ones are there from the start: that many
-     * can be created, less one.
-     */
-    static final int SPARE_TENANTS = 4;
 
     /** Of tables that have ranges and are never made. Our choice: no run makes so many. */
     private static final long FIRST_UNMADE_TABLE_ID = 1_000_000;
@@ -101,9 +95,9 @@ final class BootstrapLayout {
 
     private static void addTables(BootstrapPlan.Builder builder, ClusterConfig config) {
         int replication = config.storage().replicationFactor();
-        for (int i = 0; config.virtualized() && i < SPARE_TENANTS; i++) {
-            TenantId spare = tenant(config.virtualClusters().size() + i);
-            builder.range(KeyEncoding.tenantPrefix(spare.value()), replication);
+        if (config.virtualized()) {
+            // Ends the last virtual cluster's span; later ones split theirs off this range.
+            builder.range(TenantKeys.prefix(tenant(config.virtualClusters().size())), replication);
         }
         for (int i = 0; i < config.virtualClusters().size(); i++) {
             if (config.virtualized()) {

@@ -49,10 +49,12 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
         for (Key key : wanted) {
             for (KvRequest request : everyKind(key)) {
                 all.add(foreign("a " + kind(request), request));
-                all.add(foreign(
-                        "a " + kind(request) + " behind a get of its own",
-                        new KvRequest.Get(own),
-                        request));
+                if (!request.isAboutRange()) {
+                    all.add(foreign(
+                            "a " + kind(request) + " behind a get of its own",
+                            new KvRequest.Get(own),
+                            request));
+                }
             }
             KvRequest get = new KvRequest.Get(key);
             all.add(new Intrusion(
@@ -91,7 +93,10 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 new KvRequest.Delete(key),
                 new KvRequest.PutIfAbsent(key, VALUE),
                 new KvRequest.ConditionalPut(key, VALUE, VALUE),
-                new KvRequest.Refresh(Span.of(key), Timestamp.ZERO));
+                new KvRequest.Refresh(Span.of(key), Timestamp.ZERO),
+                new KvRequest.RangeStats(key),
+                new KvRequest.Split(key, Timestamp.MAX),
+                new KvRequest.Unsplit(key));
     }
 
     private static String kind(KvRequest request) {

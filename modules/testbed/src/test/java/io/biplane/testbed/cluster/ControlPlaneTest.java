@@ -195,19 +195,6 @@ class ControlPlaneTest {
         }
     }
 
-    @Test
-    void when_thePreparedBordersAreUsedUp_then_aFurtherVirtualClusterIsRefused() {
-        try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
-            for (int i = 1; i <= 3; i++) {
-                test.rows("system", "CREATE VIRTUAL CLUSTER app" + i);
-                test.rows("system", "ALTER VIRTUAL CLUSTER app" + i + " START SERVICE SHARED");
-                test.runFor(3);
-                test.rows("app" + i, "CREATE TABLE t (k INT8 PRIMARY KEY)");
-            }
-            assertThat(test.error("system", "CREATE VIRTUAL CLUSTER app4")).startsWith("0A000");
-        }
-    }
-
     /** With a millisecond, no node could read the settings again. */
     @Test
     void when_theBreakersThresholdIsTooShort_then_itIsRefusedUnlessItIsOff() {

@@ -50,6 +50,11 @@ class TenantBordersTest {
     }
 
     @Test
+    void when_userTablesBegin_then_keyValueAndSqlLayerAgree() {
+        assertThat(TenantKeys.FIRST_USER_TABLE_ID).isEqualTo(KeyEncoding.FIRST_USER_TABLE_ID);
+    }
+
+    @Test
     void when_anyKeyOfATenantIsLookedUp_then_theRecordOfItsRangeIsAmongWhatItMaySee() {
         BootstrapPlan.Builder builder = BootstrapPlan.over(
                 BootstrapLayout.plan(TestCluster.standard(TestCluster.V25_4)).seeds().stream()

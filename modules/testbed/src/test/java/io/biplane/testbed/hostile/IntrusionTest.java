@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a hostile client tries is what it must not get, in every form there is. */
 class IntrusionTest {
@@ -25,7 +26,14 @@ class IntrusionTest {
         List<Class<?>> tried = Intrusion.everyKind(Key.MIN.next()).stream()
                 .<Class<?>>map(KvRequest::getClass)
                 .toList();
-        assertThat(tried).containsExactlyInAnyOrder(KvRequest.class.getPermittedSubclasses());
+        assertThat(tried)
+                .containsExactlyInAnyOrderElementsOf(kinds(KvRequest.class).toList());
+    }
+
+    private static Stream<Class<?>> kinds(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(IntrusionTest::kinds)
+                : Stream.of(type);
     }
 
     @ParameterizedTest

@@ -1,0 +1,299 @@
+package io.biplane.sql.session;
+
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.admin.RangePort;
+import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query;
+import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.Statement;
+import io.biplane.sql.bind.IndexNames;
+import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.StatementBounds;
+import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.types.KeyEncoding;
+import io.biplane.sql.types.KeyWriter;
+import io.biplane.sql.variable.SessionVariables;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Runs SPLIT AT, UNSPLIT and SHOW RANGES. A change checks all its keys before it sends the first
+ * request, and sends one request at a time.
+ */
+@NullMarked
+final class RangeRunner {
+    /** Runs the query of a statement. */
+    interface Points {
+        Promise<StatementResult> query(Statement.SplitPoints points);
+    }
+
+    private final TenantSql server;
+    private final ControlPlane controlPlane;
+    private final TransactionScope transaction;
+    private final SessionVariables variables;
+    private final PlanSource plans;
+    private final StatementBounds bounds;
+
+    RangeRunner(
+            TenantSql server,
+            ControlPlane controlPlane,
+            TransactionScope transaction,
+            SessionVariables variables,
+            PlanSource plans,
+            StatementBounds bounds) {
+        this.server = server;
+        this.controlPlane = controlPlane;
+        this.transaction = transaction;
+        this.variables = variables;
+        this.plans = plans;
+        this.bounds = bounds;
+    }
+
+    /** The query within a statement, if it has one. */
+    static Optional<Statement.SplitPoints> points(RangeStatement statement) {
+        if (statement instanceof RangeStatement.Split split) {
+            return Optional.of(split.points());
+        }
+        return statement instanceof RangeStatement.Unsplit unsplit
+                ? Optional.of(unsplit.points())
+                : Optional.empty();
+    }
+
+    static List<ResultColumn> columns(RangeStatement statement) {
+        if (statement instanceof RangeStatement.Show show) {
+            return RangeRows.showColumns(show.hasDetails());
+        }
+        return statement instanceof RangeStatement.Split ? RangeRows.SPLIT : RangeRows.UNSPLIT;
+    }
+
+    Promise<StatementResult> run(RangeStatement statement, Points points, WorkCounters work) {
+        return cancellable(controlPlane.ranges(statement))
+                .flatMap(ranges -> plans.newestCatalog(transaction.changedCatalog(), work)
+                        .flatMap(catalog -> rows(statement, new Scope(ranges, catalog, points))))
+                .map(rows -> StatementResult.rows(
+                        columns(statement), rows, statement.tag() + " " + rows.size(), work));
+    }
+
+    /** What one statement works with. */
+    private record Scope(RangePort ranges, CatalogSnapshot catalog, Points points) {}
+
+    private Promise<List<Object[]>> rows(RangeStatement statement, Scope scope) {
+        if (statement instanceof RangeStatement.Show show) {
+            return show(show, scope);
+        }
+        if (statement instanceof RangeStatement.Split split) {
+            return split(split.points(), scope);
+        }
+        if (statement instanceof RangeStatement.Unsplit unsplit) {
+            return unsplit(unsplit.points(), scope);
+        }
+        if (statement instanceof RangeStatement.UnsplitAll all) {
+            return unsplitAll(all.relation(), scope);
+        }
+        throw InvariantViolation.noCase(statement);
+    }
+
+    private Promise<List<Object[]>> split(Statement.SplitPoints points, Scope scope) {
+        StoredIndex index = index(points.relation(), scope);
+        if (!index.table().indexes().isEmpty()) {
+            throw SqlError.unsupported(
+                            "a split of a table with secondary indexes",
+                            "A row and its index entries must share a range. Split only tables without them.",
+                            0)
+                    .toException();
+        }
+        KeyLabels labels = labels(scope);
+        long nowNanos = server.environment().nowMicros() * 1_000;
+        return pointsOf(index, points, scope).flatMap(found -> {
+            if (found.stream().anyMatch(point -> point.expiration().wallNanos() < nowNanos)) {
+                throw new SqlException(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        "SPLIT AT: expiration time should be greater than or equal to current time",
+                        points.expiration().map(Expr::position).orElse(0));
+            }
+            return inTurn(
+                    found,
+                    point -> bounds.awaitChange(
+                                    "the split",
+                                    scope.ranges().split(point.key(), point.expiration()))
+                            .map(done -> RangeRows.split(
+                                    point.key(),
+                                    labels.below(index.prefix(), point.key()),
+                                    point.expiration())));
+        });
+    }
+
+    private Promise<List<Object[]>> unsplit(Statement.SplitPoints points, Scope scope) {
+        StoredIndex index = index(points.relation(), scope);
+        KeyLabels labels = labels(scope);
+        return pointsOf(index, points, scope)
+                .flatMap(found -> cancellable(scope.ranges().list(index.span())).flatMap(ranges -> {
+                    Set<Key> starts = new TreeSet<>();
+                    ranges.forEach(range -> starts.add(range.span().start()));
+                    List<Key> keys = found.stream().map(Point::key).toList();
+                    for (Key key : keys) {
+                        if (!starts.contains(key)) {
+                            throw SqlError.of(
+                                            SqlState.UNCATEGORIZED,
+                                            "could not UNSPLIT AT "
+                                                    + labels.below(index.prefix(), key) + ": key "
+                                                    + labels.full(key)
+                                                    + " is not the start of a range")
+                                    .hint("SHOW RANGES lists the start keys.")
+                                    .toException();
+                        }
+                    }
+                    return unsplit(keys, labels, scope);
+                }));
+    }
+
+    private Promise<List<Object[]>> unsplitAll(RangeStatement.Relation relation, Scope scope) {
+        StoredIndex index = index(relation, scope);
+        return cancellable(scope.ranges().list(index.span()))
+                .flatMap(ranges -> unsplit(
+                        ranges.stream()
+                                .filter(range -> !range.splitEnforcedUntil().isZero())
+                                .map(range -> range.span().start())
+                                .filter(index.span()::contains)
+                                .toList(),
+                        labels(scope),
+                        scope));
+    }
+
+    private Promise<List<Object[]>> unsplit(List<Key> keys, KeyLabels labels, Scope scope) {
+        return inTurn(
+                keys,
+                key -> bounds.awaitChange("the unsplit", scope.ranges().unsplit(key))
+                        .map(done -> RangeRows.unsplit(key, labels.full(key))));
+    }
+
+    /** A row of {@link Statement.SplitPoints}. */
+    private record Point(Key key, Timestamp expiration) {}
+
+    private static Promise<List<Point>> pointsOf(
+            StoredIndex index, Statement.SplitPoints points, Scope scope) {
+        return scope.points().query(points).map(result -> {
+            int width = result.columns().size() - 1;
+            for (int i = 0; i < width; i++) {
+                // The query is planned by the cached catalog, which may have changed since.
+                if (i >= index.keyLength()
+                        || !result.columns()
+                                .get(i)
+                                .type()
+                                .kind()
+                                .equals(index.table()
+                                        .column(index.keyOrdinal(i))
+                                        .type()
+                                        .kind())) {
+                    throw TransactionScope.restart("the table was replaced").toException();
+                }
+            }
+            List<Point> found = new ArrayList<>();
+            for (Row row : result.rows()) {
+                KeyWriter key = new KeyWriter(index.prefix());
+                for (int i = 0; i < width; i++) {
+                    index.append(key, i, row.value(i));
+                }
+                found.add(new Point(key.toKey(), RangeRows.instant(row.value(width))));
+            }
+            return found;
+        });
+    }
+
+    private Promise<List<Object[]>> show(RangeStatement.Show show, Scope scope) {
+        if (!(show.target() instanceof RangeStatement.Relation relation)) {
+            Collection<TableDescriptor> tables =
+                    tablesOf((RangeStatement.OfDatabase) show.target(), scope.catalog());
+            return show(show, tables.stream().map(this::span).toList(), labels(scope)::full, scope);
+        }
+        StoredIndex index = index(relation, scope);
+        KeyLabels labels = labels(scope);
+        boolean isTable = relation instanceof RangeStatement.OfTable;
+        Span span = isTable ? span(index.table()) : index.span();
+        return show(
+                show,
+                List.of(span),
+                key -> labels.relative(span, isTable ? "Table" : "Index", key),
+                scope);
+    }
+
+    private Collection<TableDescriptor> tablesOf(
+            RangeStatement.OfDatabase database, CatalogSnapshot catalog) {
+        Query.Name name = database.name().orElseGet(() -> new Query.Name(variables.database(), 0));
+        return catalog.tables(TableNames.database(catalog, name).id());
+    }
+
+    private Promise<List<Object[]>> show(
+            RangeStatement.Show show, List<Span> spans, Function<Key, String> label, Scope scope) {
+        if (spans.isEmpty()) {
+            return Promise.ready(List.of());
+        }
+        Comparator<Span> byStart = Comparator.comparing(Span::start);
+        Span all = new Span(
+                Collections.min(spans, byStart).start(),
+                Collections.max(spans, byStart).end());
+        return cancellable(scope.ranges().list(all))
+                .flatMap(ranges -> inTurn(
+                        ranges.stream()
+                                .filter(range -> spans.stream().anyMatch(range.span()::overlaps))
+                                .toList(),
+                        range -> details(show, range, scope)
+                                .map(details -> RangeRows.show(range, details, label))));
+    }
+
+    private Promise<Optional<RangePort.Details>> details(
+            RangeStatement.Show show, RangePort.Range range, Scope scope) {
+        return show.hasDetails()
+                ? cancellable(scope.ranges().details(range.span().start())).map(Optional::of)
+                : Promise.ready(Optional.empty());
+    }
+
+    private StoredIndex index(RangeStatement.Relation relation, Scope scope) {
+        return IndexNames.resolve(scope.catalog(), variables.database(), relation)
+                .stored(server.tenantPrefix());
+    }
+
+    private Span span(TableDescriptor table) {
+        return KeyEncoding.tableSpan(server.tenantPrefix(), table.id());
+    }
+
+    private KeyLabels labels(Scope scope) {
+        return new KeyLabels(
+                scope.ranges(), server.tenantPrefix(), scope.catalog().tables());
+    }
+
+    private <T> Promise<T> cancellable(Promise<T> promise) {
+        return bounds.cancellation().orCancelled(promise);
+    }
+
+    /** One row for each item. The next item is begun when the row before it is there. */
+    private static <T> Promise<List<Object[]>> inTurn(
+            List<T> items, Function<T, Promise<Object[]>> row) {
+        Promise<List<Object[]>> rows = Promise.ready(new ArrayList<>());
+        for (T item : items) {
+            rows = rows.flatMap(done -> row.apply(item).then(done::add).map(added -> done));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,42 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
+import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Which virtual cluster may run which range statement. Source: docs/reference/virtual-clusters.md
+ * §7.
+ */
+@NullMarked
+final class RangeRules {
+    private static final Setting<Boolean> MAY_SPLIT = Setting.bool(
+            "sql.virtual_cluster.feature_access.manual_range_split.enabled",
+            SettingScope.SYSTEM_VISIBLE);
+
+    private RangeRules() {}
+
+    /**
+     * Throws 42501 if the operator has turned the feature off. The kv-server checks capabilities.
+     */
+    static void check(RangeStatement statement, ServerView server) {
+        if (statement instanceof RangeStatement.Split) {
+            require(MAY_SPLIT, server);
+        }
+    }
+
+    static void require(Setting<Boolean> feature, ServerView server) {
+        if (!server.tenant().isSystem() && !feature.in(server.settings())) {
+            throw SqlError.of(
+                            SqlState.INSUFFICIENT_PRIVILEGE,
+                            "operation is disabled within a virtual cluster")
+                    .hint("Feature was disabled by the system operator: set " + feature
+                            + " to true in the system virtual cluster.")
+                    .toException();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.address.AddressBook;
+import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.codec.RangeCodec;
+import io.biplane.kv.keys.KeyPrinter;
+import io.biplane.kv.keys.MetaKeys;
+import io.biplane.kvserver.replica.Replica;
+import io.biplane.sql.admin.RangePort;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.transaction.KvPort;
+import io.biplane.testbed.detail.Details;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/** Lists ranges and sends admin requests, over one actor's connection to the KV layer. */
+@NullMarked
+public final class Ranges implements RangePort {
+    /** Addressing records per scan. Our choice. */
+    private static final int PAGE_RECORDS = 1_000;
+
+    private final TenantId tenant;
+    private final Function<List<KvRequest>, Promise<BatchReply>> kv;
+    private final AddressBook nodes;
+
+    /** @param kv sends a batch on behalf of {@code tenant} */
+    public Ranges(
+            TenantId tenant, Function<List<KvRequest>, Promise<BatchReply>> kv, AddressBook nodes) {
+        this.tenant = tenant;
+        this.kv = kv;
+        this.nodes = nodes;
+    }
+
+    /** Sends one request. A reply other than {@link BatchReply.Ok} fails with its SQL error. */
+    public Promise<KvResponse> send(KvRequest request) {
+        return kv.apply(List.of(request)).map(reply -> {
+            if (reply instanceof BatchReply.Ok ok) {
+                return ok.responses().get(0);
+            }
+            throw KvPort.errorOf(reply).toException();
+        });
+    }
+
+    /** The descriptors of the ranges that overlap {@code span}, in key order and without gaps. */
+    public Promise<List<RangeDescriptor>> descriptors(Span span) {
+        return descriptorsFrom(span.start(), span.end(), new ArrayList<>());
+    }
+
+    private Promise<List<RangeDescriptor>> descriptorsFrom(
+            Key start, Key end, List<RangeDescriptor> found) {
+        if (start.compareTo(end) >= 0) {
+            return Promise.ready(found);
+        }
+        return send(new KvRequest.Scan(MetaKeys.lookup(tenant, start), PAGE_RECORDS, false))
+                .flatMap(response -> {
+                    Key next = start;
+                    for (KvResponse.Row row : ((KvResponse.Rows) response).rows()) {
+                        RangeDescriptor range =
+                                RangeCodec.descriptor(row.value(), nodes.newestFormat());
+                        boolean isNext = found.isEmpty()
+                                ? range.span().contains(next)
+                                : range.span().start().equals(next);
+                        if (!isNext || next.compareTo(end) >= 0) {
+                            break;
+                        }
+                        found.add(range);
+                        next = range.span().end();
+                    }
+                    if (!next.equals(start)) {
+                        return descriptorsFrom(next, end, found);
+                    }
+                    // The addressing records lag a split; the leaseholder has the descriptor.
+                    return info(start).flatMap(info -> {
+                        found.add(info.descriptor());
+                        return descriptorsFrom(info.descriptor().span().end(), end, found);
+                    });
+                });
+    }
+
+    private Promise<KvResponse.RangeInfo> info(Key key) {
+        return send(new KvRequest.RangeStats(key)).map(KvResponse.RangeInfo.class::cast);
+    }
+
+    @Override
+    public Promise<List<Range>> list(Span span) {
+        return descriptors(span).map(ranges -> ranges.stream().map(this::range).toList());
+    }
+
+    private Range range(RangeDescriptor range) {
+        List<Replica> replicas = range.replicas().stream()
+                .map(replica -> new Replica(
+                        replica.node().value(),
+                        nodes.locality(replica.node()).toString(),
+                        replica.isVoter()))
+                .sorted(Comparator.comparingLong(Replica::node))
+                .toList();
+        return new Range(range.id().value(), range.span(), replicas, range.splitEnforcedUntil());
+    }
+
+    @Override
+    public Promise<Details> details(Key key) {
+        return info(key)
+                .map(info -> new Details(
+                        info.leaseholder().value(),
+                        nodes.locality(info.leaseholder()).toString(),
+                        info.keyCount(),
+                        info.liveCount(),
+                        info.versionCount(),
+                        info.liveBytes(),
+                        info.totalBytes()));
+    }
+
+    @Override
+    public Promise<?> split(Key key, Timestamp enforcedUntil) {
+        return send(new KvRequest.Split(key, enforcedUntil));
+    }
+
+    @Override
+    public Promise<?> unsplit(Key key) {
+        return send(new KvRequest.Unsplit(key));
+    }
+
+    @Override
+    public String print(Key key) {
+        return KeyPrinter.print(key);
+    }
+}
