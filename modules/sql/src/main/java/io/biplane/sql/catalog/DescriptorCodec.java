@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UTFDataFormatException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class DescriptorCodec {
 
     private DescriptorCodec() {}
 
+    /** Fails with 54000 if a name or expression is too long. */
     public static byte[] encode(TableDescriptor table) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -63,6 +65,10 @@ public final class DescriptorCodec {
             if (format >= FORMAT_WITH_DATABASE) {
                 out.writeLong(table.databaseId());
             }
+        } catch (UTFDataFormatException tooLong) {
+            throw new SqlException(
+                    SqlState.PROGRAM_LIMIT_EXCEEDED,
+                    "a name or expression in a table definition can have at most 65535 bytes");
         } catch (IOException impossible) {
             throw new InvariantViolation("writing to memory failed: " + impossible);
         }

@@ -35,6 +35,16 @@ class DatabaseLimitsTest {
         assertThat(code("CREATE TABLE t (k INT8)")).isEmpty();
     }
 
+    @Test
+    void when_aTextOfATableIsTooLongToStore_then_nothingIsCreated() {
+        String text = "x".repeat(70_000);
+
+        assertThat(code("CREATE TABLE " + text + " (k INT8)")).contains("54000");
+        assertThat(code("CREATE TABLE t (v STRING DEFAULT '" + text + "')")).contains("54000");
+
+        assertThat(server.run(session, "SHOW TABLES").rows()).isEmpty();
+    }
+
     private Optional<String> code(String sql) {
         return server.run(session, sql).error().map(SqlError::code);
     }
