@@ -74,6 +74,7 @@ public final class Translation {
         return new LoadConfig(
                 load.name(),
                 load.virtualCluster(),
+                load.region(),
                 workload(load),
                 load.clients(),
                 new Schedule(

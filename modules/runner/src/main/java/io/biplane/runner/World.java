@@ -102,6 +102,9 @@ final class World {
         simulation.network().withinZone(links.withinZone());
         simulation.network().betweenZones(links.betweenZones());
         simulation.network().betweenRegions(links.betweenRegions());
+        links.regionPairs()
+                .forEach(pair ->
+                        simulation.network().regions(pair.one(), pair.other(), pair.latency()));
         simulation.network().retransmitAfter(links.rtoMinNanos());
         this.clusters = SimClusters.create(simulation, Translation.clusters(scenario));
         for (int i = 0; i < scenario.clusters().size(); i++) {

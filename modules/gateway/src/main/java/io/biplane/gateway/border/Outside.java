@@ -160,6 +160,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
                                 lines.get(connection).asksForSystem
                                         ? TenantSpec.SYSTEM_NAME
                                         : backend.virtualCluster(),
+                                List.of(),
                                 avoided,
                                 Math.toIntExact(connection),
                                 picks));

@@ -2,12 +2,15 @@ package io.biplane.scenario.model;
 
 import io.biplane.scenario.source.SourcePosition;
 
+import java.util.Optional;
+
 /**
  * Clients outside the cluster that send SQL through the load balancer.
  *
  * @param name key under {@code load}; first word of its metrics ({@code kv.p99}) and name of its
  *     table
  * @param virtualCluster where its table lives; {@code east.main} where there are several clusters
+ * @param region of the clients; empty if they are equally near to all nodes
  * @param workload what the clients do
  * @param clients connections; client names are {@code <load>-1} and up
  * @param arrivals when operations are due
@@ -17,6 +20,7 @@ import io.biplane.scenario.source.SourcePosition;
 public record LoadSpec(
         String name,
         String virtualCluster,
+        Optional<String> region,
         WorkloadSpec workload,
         int clients,
         Arrivals arrivals,

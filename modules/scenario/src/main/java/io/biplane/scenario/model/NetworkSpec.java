@@ -2,6 +2,7 @@ package io.biplane.scenario.model;
 
 import io.biplane.base.random.Latency;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param withinZone between machines of one zone
  * @param betweenZones between zones of one region
  * @param betweenRegions between regions
+ * @param regionPairs the exceptions to {@code betweenRegions}
  * @param betweenClusters between machines of different clusters, whatever their places; by place
  *     when empty
  * @param clients between a client and the load balancer or a node
@@ -20,7 +22,11 @@ public record NetworkSpec(
         Latency.Uniform withinZone,
         Latency.Uniform betweenZones,
         Latency.Uniform betweenRegions,
+        List<RegionPair> regionPairs,
         Optional<Latency.Uniform> betweenClusters,
         Latency.Uniform clients,
         double lossFraction,
-        long rtoMinNanos) {}
+        long rtoMinNanos) {
+    /** The latency between two different regions, in both directions. */
+    public record RegionPair(String one, String other, Latency.Uniform latency) {}
+}

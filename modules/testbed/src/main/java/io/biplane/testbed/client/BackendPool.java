@@ -1,7 +1,9 @@
 package io.biplane.testbed.client;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The load balancer's view of its backends. Pure: results of checks come in, picks go out. */
@@ -12,7 +14,8 @@ final class BackendPool {
     static final int RISE = 2;
 
     private final List<Backend> backends = new ArrayList<>();
-    private int nextPick;
+    /** Where the round robin goes on, for each group of hosts. */
+    private final Map<List<String>, Integer> nextPicks = new LinkedHashMap<>();
 
     BackendPool(List<String> hosts) {
         hosts.forEach(host -> backends.add(new Backend(host)));
@@ -44,18 +47,23 @@ final class BackendPool {
     }
 
     /**
-     * The next healthy backend, round robin, avoiding one host if another is healthy; empty when
-     * none is.
+     * The next healthy backend of the first group that has one, round robin, avoiding one host if
+     * another is healthy; empty when none is.
+     *
+     * @param groups of hosts, the preferred first; empty for one group of all
      */
-    Optional<String> pick(String avoid) {
+    Optional<String> pick(List<List<String>> groups, String avoid) {
         Optional<String> avoided = Optional.empty();
-        for (int i = 0; i < backends.size(); i++) {
-            Backend backend = backends.get((nextPick + i) % backends.size());
-            if (backend.up && backend.host.equals(avoid)) {
-                avoided = Optional.of(backend.host);
-            } else if (backend.up) {
-                nextPick = (nextPick + i + 1) % backends.size();
-                return Optional.of(backend.host);
+        for (List<String> group : groups.isEmpty() ? List.of(hosts()) : groups) {
+            int next = nextPicks.getOrDefault(group, 0);
+            for (int i = 0; i < group.size(); i++) {
+                Backend backend = find(group.get((next + i) % group.size()));
+                if (backend.up && backend.host.equals(avoid)) {
+                    avoided = Optional.of(backend.host);
+                } else if (backend.up) {
+                    nextPicks.put(group, (next + i + 1) % group.size());
+                    return Optional.of(backend.host);
+                }
             }
         }
         return avoided;

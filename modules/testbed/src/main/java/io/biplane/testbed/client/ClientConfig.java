@@ -12,6 +12,7 @@ import java.util.List;
  * @param number 0 and up within the load
  * @param greetings round trips of a connection before the last
  * @param balancer host of the load balancer
+ * @param nearest see {@link LoadBalancer.Pick}
  * @param zeroNanos simulation time of the run's zero
  */
 public record ClientConfig(
@@ -20,6 +21,7 @@ public record ClientConfig(
         int number,
         List<ConnectProtocol.Greeting> greetings,
         String balancer,
+        List<List<String>> nearest,
         long zeroNanos) {
     /** Name in traces and targets: {@code kv-3}; numbers count from 1 for people. */
     public String name() {

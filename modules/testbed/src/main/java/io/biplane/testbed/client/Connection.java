@@ -172,8 +172,8 @@ final class Connection {
     void open(String avoid) {
         close();
         services.reached(ClientStage.CONNECT, config.name(), avoid);
-        LoadBalancer.Pick pick =
-                new LoadBalancer.Pick(config.address(), avoid, state.attempt, picks);
+        LoadBalancer.Pick pick = new LoadBalancer.Pick(
+                config.address(), config.nearest(), avoid, state.attempt, picks);
         services.transport().send(config.balancer(), LoadBalancer.SERVICE, pick);
         timers.startSingleTimer("connect", new Again(state.attempt, avoid), CONNECT_TIMEOUT);
     }

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Sends new connections to one virtual cluster to healthy nodes in turn. It asks every node's
- * {@code /health?ready=1} for that virtual cluster each interval; a check not answered before the
- * next one is due has failed, whatever is answered later. Source: HAProxy's configuration manual,
- * {@code inter}.
+ * Sends new connections to one virtual cluster to the nearest healthy nodes in turn. It asks every
+ * node's {@code /health?ready=1} for that virtual cluster each interval; a check not answered
+ * before the next one is due has failed, whatever is answered later. Source: HAProxy's
+ * configuration manual, {@code inter}.
  */
 final class Frontend extends AbstractBehavior<Frontend.Command> {
     private final HostServices services;
@@ -86,7 +86,8 @@ final class Frontend extends AbstractBehavior<Frontend.Command> {
     private Behavior<Command> onPick(LoadBalancer.Pick pick) {
         pick.replyTo()
                 .tell(new LoadBalancer.Picked(
-                        pick.attempt(), pool.pick(redispatches ? pick.avoid() : "")));
+                        pick.attempt(),
+                        pool.pick(pick.nearest(), redispatches ? pick.avoid() : "")));
         return this;
     }
 

@@ -58,11 +58,18 @@ public final class LoadBalancer extends AbstractBehavior<LoadBalancer.Pick> {
      * Asks for a node to connect to.
      *
      * @param virtualCluster the client wants to reach
+     * @param nearest the nodes in groups of equal distance from the client, the nearest first;
+     *     empty if all are equally near
      * @param avoid a node that just failed, tried again only if no other is healthy; empty for none
      * @param attempt comes back with the answer
      */
     @TraceName("load-balancer.pick")
-    public record Pick(String virtualCluster, String avoid, int attempt, ActorRef<Picked> replyTo)
+    public record Pick(
+            String virtualCluster,
+            List<List<String>> nearest,
+            String avoid,
+            int attempt,
+            ActorRef<Picked> replyTo)
             implements Frontend.Command, WireMessage {}
 
     /** Answer to {@link Pick}: a host, or empty when no node is healthy. */

@@ -2,6 +2,7 @@ package io.biplane.testbed.client;
 
 import io.biplane.testbed.workload.Workload;
 
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -9,6 +10,7 @@ import java.util.stream.IntStream;
  *
  * @param name of the load, unlike any other's of the run
  * @param virtualCluster whose table they use; {@code east.main} where there are several clusters
+ * @param region where they are; empty if they are equally near to all nodes
  * @param workload what they do
  * @param clients how many; each has one connection
  * @param schedule when operations are due
@@ -17,6 +19,7 @@ import java.util.stream.IntStream;
 public record LoadConfig(
         String name,
         String virtualCluster,
+        Optional<String> region,
         Workload workload,
         int clients,
         Schedule schedule,
@@ -32,7 +35,13 @@ public record LoadConfig(
     /** Eight clients that are due 100 operations a second, and wait 10 s for each. */
     public static LoadConfig of(String name, String virtualCluster, Workload workload) {
         return new LoadConfig(
-                name, virtualCluster, workload, 8, Schedule.openLoop(100), 10_000_000_000L);
+                name,
+                virtualCluster,
+                Optional.empty(),
+                workload,
+                8,
+                Schedule.openLoop(100),
+                10_000_000_000L);
     }
 
     /** Whether a client, 0 and up, has anything to send. */
@@ -65,16 +74,17 @@ public record LoadConfig(
 
     /** The same with another number of clients. */
     public LoadConfig withClients(int count) {
-        return new LoadConfig(name, virtualCluster, workload, count, schedule, timeoutNanos);
+        return new LoadConfig(
+                name, virtualCluster, region, workload, count, schedule, timeoutNanos);
     }
 
     /** The same, due at other times. */
     public LoadConfig withSchedule(Schedule other) {
-        return new LoadConfig(name, virtualCluster, workload, clients, other, timeoutNanos);
+        return new LoadConfig(name, virtualCluster, region, workload, clients, other, timeoutNanos);
     }
 
     /** The same with another time-out. */
     public LoadConfig withTimeout(long nanos) {
-        return new LoadConfig(name, virtualCluster, workload, clients, schedule, nanos);
+        return new LoadConfig(name, virtualCluster, region, workload, clients, schedule, nanos);
     }
 }

@@ -5,6 +5,7 @@ import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.network.LinkSpec;
+import io.biplane.kernel.network.Network;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
@@ -13,6 +14,7 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.connect.ConnectProtocol.Greeting;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.history.History;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.measure.ErrorTally;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -75,7 +78,8 @@ public final class Loads {
     /**
      * Adds the load balancer's machine to the simulation of a cluster.
      *
-     * @param link between machines outside and all others
+     * @param link between machines outside and all others, except clients and nodes of different
+     *     regions
      * @param isSecure whether clients use TLS and SCRAM-SHA-256
      */
     public Loads(SimCluster cluster, LinkSpec link, boolean isSecure) {
@@ -109,7 +113,8 @@ public final class Loads {
             List<String> nodes =
                     cluster.machines().stream().map(node -> node.name()).toList();
             LoadBalancer.Backends backends = new LoadBalancer.Backends(nodes, balancing);
-            addHost(balancerOf(cluster)).boot(services -> LoadBalancer.create(services, backends));
+            addHost(balancerOf(cluster), Optional.empty())
+                    .boot(services -> LoadBalancer.create(services, backends));
         }
     }
 
@@ -139,19 +144,51 @@ public final class Loads {
         if (loads.putIfAbsent(config.name(), new Load(config)) != null) {
             throw new IllegalArgumentException("two loads are called " + config.name());
         }
-        addHost(hostOf(config.name()));
+        addHost(hostOf(config.name()), config.region());
     }
 
-    private Host addHost(String name) {
-        Host added = simulation.addHost(name, HostSpec.defaults().cores(OUTSIDE_CORES));
-        simulation.network().endpoint(name).connectPerSession();
+    private Host addHost(String name, Optional<String> region) {
+        HostSpec spec = HostSpec.defaults().cores(OUTSIDE_CORES);
+        Host added = simulation.addHost(name, region.map(spec::region).orElse(spec));
+        Network network = simulation.network();
+        network.endpoint(name).connectPerSession();
         for (Host host : simulation.hosts()) {
             if (!host.name().equals(name)) {
-                simulation.network().link(name, host.name(), Optional.of(link));
-                simulation.network().link(host.name(), name, Optional.of(link));
+                // A link of its own is exempt from the loss between nodes.
+                LinkSpec own = isRemoteNode(host.name(), region)
+                        ? network.link(name, host.name()).withLoss(0)
+                        : link;
+                network.link(name, host.name(), Optional.of(own));
+                network.link(host.name(), name, Optional.of(own));
             }
         }
         return added;
+    }
+
+    /** Whether a host is a node outside the region of some clients, if they have one. */
+    private boolean isRemoteNode(String host, Optional<String> region) {
+        return region.isPresent()
+                && clusters.all().stream().anyMatch(cluster -> cluster.has(host))
+                && !simulation.network().endpoint(host).region().equals(region.get());
+    }
+
+    /** The nodes of a load's region, then the others in groups of equal mean latency. */
+    private List<List<String>> nearest(LoadConfig load) {
+        if (load.region().isEmpty()) {
+            return List.of();
+        }
+        TreeMap<Long, List<String>> groups = new TreeMap<>();
+        for (SimNode node : clusterOf(load).machines()) {
+            long distance = isRemoteNode(node.name(), load.region())
+                    ? simulation
+                            .network()
+                            .link(hostOf(load.name()), node.name())
+                            .latency()
+                            .meanNanos()
+                    : -1;
+            groups.computeIfAbsent(distance, any -> new ArrayList<>()).add(node.name());
+        }
+        return groups.values().stream().map(List::copyOf).toList();
     }
 
     /**
@@ -237,6 +274,7 @@ public final class Loads {
     private Behavior<Void> clientsOf(HostServices services, Load load, LoadConfig told) {
         SimCluster cluster = clusterOf(told);
         List<Greeting> greetings = isSecure.test(cluster) ? Greeting.SECURE : Greeting.INSECURE;
+        List<List<String>> nearest = nearest(told);
         return Behaviors.setup(context -> {
             for (int i = 0; i < told.clients(); i++) {
                 if (!told.hasWork(i)) {
@@ -248,6 +286,7 @@ public final class Loads {
                         i,
                         greetings,
                         balancerOf(cluster),
+                        nearest,
                         zeroNanos);
                 load.add(context.spawn(
                         SqlClient.create(services, config, recorder), "client-" + (i + 1)));

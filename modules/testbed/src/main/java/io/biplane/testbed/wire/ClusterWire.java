@@ -16,6 +16,7 @@ import io.biplane.testbed.client.LoadBalancer.Picked;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The codecs of a whole cluster, clients and load balancer included. */
@@ -40,13 +41,22 @@ public final class ClusterWire {
     private static void write(Pick pick, WireWriter out) {
         out.ref(pick.replyTo())
                 .text(pick.virtualCluster())
-                .text(pick.avoid())
-                .varint(pick.attempt());
+                .varint(pick.nearest().size());
+        for (List<String> group : pick.nearest()) {
+            out.varint(group.size());
+            group.forEach(out::text);
+        }
+        out.text(pick.avoid()).varint(pick.attempt());
     }
 
     private static Pick readPick(WireReader in) {
         ActorRef<Picked> replyTo = in.ref();
-        return new Pick(in.text(), in.text(), in.varint32(), replyTo);
+        return new Pick(
+                in.text(), list(in, () -> list(in, in::text)), in.text(), in.varint32(), replyTo);
+    }
+
+    private static <T> List<T> list(WireReader in, Supplier<T> element) {
+        return Stream.generate(element).limit(in.count(1)).toList();
     }
 
     private static void write(Picked picked, WireWriter out) {

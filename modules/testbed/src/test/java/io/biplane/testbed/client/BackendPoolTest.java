@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The load balancer's picks and states, after HAProxy's fall and rise. */
 class BackendPoolTest {
@@ -14,7 +15,7 @@ class BackendPoolTest {
     private List<String> picks(int count) {
         List<String> picks = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            picks.add(pool.pick("").orElse("none"));
+            picks.add(pool.pick(List.of(), "").orElse("none"));
         }
         return picks;
     }
@@ -22,6 +23,29 @@ class BackendPoolTest {
     @Test
     void when_allAreUp_then_picksGoRound() {
         assertThat(picks(4)).containsExactly("n1", "n2", "n3", "n1");
+    }
+
+    @Test
+    void when_clientsOfTwoRegionsAlternate_then_eachGoesRoundItsOwnNodes() {
+        List<List<String>> east = List.of(List.of("n1", "n2"), List.of("n3"));
+        List<List<String>> west = List.of(List.of("n3"), List.of("n1", "n2"));
+
+        assertThat(Stream.of(east, west, east, west, east)
+                        .map(groups -> pool.pick(groups, "").orElseThrow()))
+                .containsExactly("n1", "n3", "n2", "n3", "n1");
+    }
+
+    @Test
+    void when_theNearestGroupIsDownOrAvoided_then_theNextOneIsUsed() {
+        List<List<String>> groups = List.of(List.of("n3"), List.of("n2"), List.of("n1"));
+        assertThat(pool.pick(groups, "n3")).contains("n2");
+
+        for (int check = 0; check < BackendPool.FALL; check++) {
+            pool.checked("n3", false);
+        }
+
+        assertThat(pool.pick(groups, "")).contains("n2");
+        assertThat(pool.pick(groups, "n2")).contains("n1");
     }
 
     @Test
@@ -52,10 +76,10 @@ class BackendPoolTest {
             pool.checked("n2", false);
             pool.checked("n3", false);
         }
-        assertThat(pool.pick("n1")).contains("n1");
+        assertThat(pool.pick(List.of(), "n1")).contains("n1");
         for (int i = 0; i < BackendPool.FALL; i++) {
             pool.checked("n1", false);
         }
-        assertThat(pool.pick("")).isEmpty();
+        assertThat(pool.pick(List.of(), "")).isEmpty();
     }
 }

@@ -254,6 +254,11 @@ record Known(
                 cluster, gateway.load(), gateway.clientNumber(), gateway.position());
     }
 
+    /** Reports a region in which no node stands. */
+    void checkRegion(String name, SourcePosition position) {
+        checkPlace(new Target.OfPlace("", Target.PlaceKind.REGION, name, position));
+    }
+
     private void checkPlace(Target.OfPlace place) {
         if (!clusters.areSound()) {
             return;

@@ -32,6 +32,8 @@ final class LoadBinder {
     Optional<LoadSpec> bind(MapShape.Named<String, Fields> entry) {
         Fields fields = entry.value();
         String virtualCluster = virtualCluster(entry);
+        Optional<String> region = fields.optional(LoadKeys.REGION);
+        region.ifPresent(name -> known.checkRegion(name, fields.position(LoadKeys.REGION)));
         if (fields.isBroken()) {
             return Optional.empty();
         }
@@ -46,6 +48,7 @@ final class LoadBinder {
         return Optional.of(new LoadSpec(
                 entry.key(),
                 virtualCluster,
+                region,
                 workload(fields, workload),
                 fields.value(LoadKeys.CLIENTS),
                 arrivals(fields, until),

@@ -25,7 +25,6 @@ import io.biplane.scenario.model.Environment;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Heading;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.model.NetworkSpec;
 import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.RunTimes;
 import io.biplane.scenario.model.Scenario;
@@ -138,7 +137,7 @@ public final class ScenarioBinder {
         omission.check(expectations, identity.variant(), context);
         Omission.checkVerbs(fields, written, context);
         Expectations judged = omission.expectations(expectations).under(budget);
-        Environment environment = environment(fields, clusters, horizonNanos, tree);
+        Environment environment = environment(fields, all, clusters, horizonNanos, tree);
         BudgetBinder.noteShortWindows(
                 omission.timeline(), budget, environment.processes().start().maxNanos(), context);
         return noted(new Scenario(
@@ -217,7 +216,7 @@ public final class ScenarioBinder {
     }
 
     private Environment environment(
-            Fields fields, List<ClusterSpec> clusters, long horizonNanos, Tree tree) {
+            Fields fields, Known known, List<ClusterSpec> clusters, long horizonNanos, Tree tree) {
         Fields clockFields = section(fields, ScenarioKeys.CLOCKS, EnvironmentKeys.CLOCKS);
         TimingBinder timings = new TimingBinder(
                 context,
@@ -225,7 +224,8 @@ public final class ScenarioBinder {
                 clockFields.value(EnvironmentKeys.MAX_OFFSET));
         ClockSpec clocks = new ClockBinder(context).bind(clockFields, clusters, timings);
         return new Environment(
-                network(section(fields, ScenarioKeys.NETWORK, EnvironmentKeys.NETWORK)),
+                new NetworkBinder(known)
+                        .bind(section(fields, ScenarioKeys.NETWORK, EnvironmentKeys.NETWORK)),
                 clocks,
                 disk(section(fields, ScenarioKeys.DISK, EnvironmentKeys.DISK)),
                 timings.with(clocks.limits()),
@@ -391,24 +391,6 @@ public final class ScenarioBinder {
                     "two steps have the id '" + (ids.contains(id) ? id : group) + "'");
         }
         ids.add(id);
-    }
-
-    private NetworkSpec network(Fields fields) {
-        if (!fields.isBroken(EnvironmentKeys.RTO_MIN)
-                && fields.value(EnvironmentKeys.RTO_MIN) <= 0) {
-            context.report(
-                    fields.position(EnvironmentKeys.RTO_MIN),
-                    Problem.Kind.MEANING,
-                    "rto_min cannot be 0s: it must be above 0s");
-        }
-        return new NetworkSpec(
-                fields.value(EnvironmentKeys.WITHIN_ZONE),
-                fields.value(EnvironmentKeys.BETWEEN_ZONES),
-                fields.value(EnvironmentKeys.BETWEEN_REGIONS),
-                fields.optional(EnvironmentKeys.BETWEEN_CLUSTERS),
-                fields.value(EnvironmentKeys.CLIENTS),
-                fields.value(EnvironmentKeys.LOSS),
-                fields.value(EnvironmentKeys.RTO_MIN));
     }
 
     private static List<String> omitted(Fields fields, Known all) {

@@ -5,11 +5,14 @@ import static io.biplane.scenario.language.schema.SchemaKey.optional;
 
 import io.biplane.base.random.Latency;
 import io.biplane.scenario.language.schema.Drawable;
+import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
 import io.biplane.scenario.language.types.Sizes;
+
+import java.util.List;
 
 /** Keys of {@code network}, {@code clocks} and {@code disk}. */
 public final class EnvironmentKeys {
@@ -27,7 +30,17 @@ public final class EnvironmentKeys {
             "between_regions",
             Quantities.LATENCY,
             "30ms ± 3ms",
-            "One-way latency between regions.");
+            "One-way latency between regions that region_pairs does not list.");
+    public static final SchemaKey<
+                    List<MapShape.Named<String, List<MapShape.Named<String, Latency.Uniform>>>>>
+            REGION_PAIRS = optional(
+                    "region_pairs",
+                    new MapShape<>(
+                            Names.NAME_TYPE,
+                            new MapShape<>(Names.NAME_TYPE, Quantities.LATENCY, 1),
+                            0),
+                    "One-way latency between two given regions, the same in both directions, such as "
+                            + "us-east: { eu-west: 40ms ± 2ms }.");
     public static final SchemaKey<Latency.Uniform> BETWEEN_CLUSTERS = optional(
             "between_clusters",
             Quantities.LATENCY,
@@ -37,7 +50,7 @@ public final class EnvironmentKeys {
             "clients",
             Quantities.LATENCY,
             "0.5ms ± 0.1ms",
-            "One-way latency between clients and nodes.");
+            "One-way latency between clients and nodes; for a load with a region, only the nodes of that region.");
     public static final SchemaKey<Double> LOSS = defaulted(
             "loss",
             Quantities.SHARE,
@@ -61,6 +74,7 @@ public final class EnvironmentKeys {
             WITHIN_ZONE,
             BETWEEN_ZONES,
             BETWEEN_REGIONS,
+            REGION_PAIRS,
             BETWEEN_CLUSTERS,
             CLIENTS,
             LOSS,

@@ -36,6 +36,11 @@ public final class LoadKeys {
             Names.NAME_TYPE,
             "main",
             "Virtual cluster the clients connect to. A table in system has no range of its own: it lies in system.tables, or without virtualization behind those of the other loads.");
+    public static final SchemaKey<String> REGION = optional(
+            "region",
+            Names.NAME_TYPE,
+            "Region of the clients, which must have a node. They connect to its healthy nodes, or else to "
+                    + "the nearest others. Without it, clients are equally near to all nodes and use them in turn.");
     public static final SchemaKey<Integer> CLIENTS = defaulted(
             "clients",
             new Drawable<>(Quantities.count("client-count", 1, 10_000)),
@@ -93,8 +98,8 @@ public final class LoadKeys {
     private LoadKeys() {}
 
     private static SchemaKey<?>[] keys() {
-        List<SchemaKey<?>> keys =
-                new ArrayList<>(List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, CLIENTS, MODEL, RATE));
+        List<SchemaKey<?>> keys = new ArrayList<>(
+                List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, REGION, CLIENTS, MODEL, RATE));
         keys.addAll(WorkloadKeys.ALL);
         keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT));
         return keys.toArray(SchemaKey<?>[]::new);
