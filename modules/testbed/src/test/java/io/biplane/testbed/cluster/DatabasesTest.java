@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.Arrays;
+import java.util.List;
+
 /** Databases in a whole cluster: leases, flows, users and virtual clusters. */
 class DatabasesTest {
     private static final String CREATE = "CREATE TABLE shop.t (k INT8 PRIMARY KEY, v STRING)";
@@ -137,15 +140,20 @@ class DatabasesTest {
                 "CREATE USER ada",
                 "SET CLUSTER SETTING server.host_based_authentication.configuration = 'host all all all trust'");
         test.runFor(2);
-        TestClient ada = test.client("c3");
-        ada.connect("n2", "main", "ada");
+        PortClient.Connection ada = PortClient.create(test.sim, "outside").connect("n2");
+        assertThat(say(ada, "Startup database=shop user=ada")).endsWith("ReadyForQuery I");
 
-        assertThat(code(ada, "CREATE DATABASE mine")).isEqualTo("42501");
-        assertThat(code(ada, "DROP DATABASE shop")).isEqualTo("42501");
-        seconds(ada, "SHOW DATABASES", "USE shop", "INSERT INTO t VALUES (1, 'ada')");
+        assertThat(say(ada, "Query CREATE DATABASE mine"))
+                .anyMatch(line -> line.contains("C=42501"));
+        assertThat(say(ada, "Query DROP DATABASE shop")).anyMatch(line -> line.contains("C=42501"));
+        assertThat(say(ada, "Query SHOW DATABASES")).contains("CommandComplete SHOW 4");
+        assertThat(say(ada, "Query INSERT INTO t VALUES (1, 'ada')"))
+                .contains("CommandComplete INSERT 0 1");
 
         seconds(changer, "GRANT admin TO ada");
-        seconds(ada, "CREATE DATABASE mine", "DROP DATABASE shop");
+        assertThat(say(ada, "Query CREATE DATABASE mine"))
+                .contains("CommandComplete CREATE DATABASE");
+        assertThat(say(ada, "Query DROP DATABASE shop")).contains("CommandComplete DROP DATABASE");
     }
 
     @Test
@@ -174,6 +182,14 @@ class DatabasesTest {
         TestClient client = test.client(name);
         client.connect(node, "main");
         return client;
+    }
+
+    private List<String> say(PortClient.Connection connection, String message) {
+        int before = connection.heard.size();
+        connection.send(MessageLine.bytes(message));
+        test.runFor(0.5);
+        byte[] all = connection.heard.toByteArray();
+        return PostgresMessages.lines(Arrays.copyOfRange(all, before, all.length));
     }
 
     private static String code(TestClient client, String statement) {
