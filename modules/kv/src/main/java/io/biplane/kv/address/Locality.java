@@ -2,6 +2,8 @@ package io.biplane.kv.address;
 
 import static java.util.stream.Collectors.joining;
 
+import io.biplane.settings.zone.Constraint;
+
 import java.util.List;
 
 /**
@@ -28,6 +30,11 @@ public record Locality(List<Tier> tiers) {
 
     public static Locality of(String region, String zone) {
         return new Locality(List.of(new Tier("region", region), new Tier("zone", zone)));
+    }
+
+    public boolean satisfies(Constraint constraint) {
+        return tiers.contains(new Tier(constraint.key(), constraint.value()))
+                == constraint.isRequired();
     }
 
     /** How many tiers two places have in common, from the largest on: 0 in different regions. */

@@ -1,5 +1,6 @@
 package io.biplane.kv.api;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -61,6 +62,18 @@ public sealed interface KvRequest {
      * by {@link KvResponse.RangeInfo}.
      */
     record RangeStats(Key key) implements KvRequest {}
+
+    /** Moves replicas or the lease of the key's range, and is answered when they have arrived. */
+    sealed interface Relocation extends Admin {}
+
+    /** Moves a replica. Done at once if the range is on {@code to} and not on {@code from}. */
+    record RelocateReplica(Key key, NodeId from, NodeId to) implements Relocation {}
+
+    /** Moves the lease to a node that has a replica. */
+    record RelocateLease(Key key, NodeId to) implements Relocation {}
+
+    /** Moves replicas and the lease to random nodes that suit the range's zone no worse. */
+    record Scatter(Key key) implements Relocation {}
 
     /** The keys the request touches. */
     default Span span() {

@@ -4,6 +4,7 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Span;
@@ -27,6 +28,10 @@ public final class BatchCodec {
     private static final int SPLIT = 8;
     private static final int UNSPLIT = 9;
     private static final int RANGE_STATS = 10;
+
+    private static final int RELOCATE_REPLICA = 11;
+    private static final int RELOCATE_LEASE = 12;
+    private static final int SCATTER = 13;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -78,6 +83,16 @@ public final class BatchCodec {
             out.u8(UNSPLIT).varKey(unsplit.key());
         } else if (request instanceof KvRequest.RangeStats stats) {
             out.u8(RANGE_STATS).varKey(stats.key());
+
+        } else if (request instanceof KvRequest.RelocateReplica move) {
+            out.u8(RELOCATE_REPLICA)
+                    .varKey(move.key())
+                    .varint(move.from().value())
+                    .varint(move.to().value());
+        } else if (request instanceof KvRequest.RelocateLease move) {
+            out.u8(RELOCATE_LEASE).varKey(move.key()).varint(move.to().value());
+        } else if (request instanceof KvRequest.Scatter scatter) {
+            out.u8(SCATTER).varKey(scatter.key());
         } else {
             throw InvariantViolation.noCase(request);
         }
@@ -118,6 +133,12 @@ public final class BatchCodec {
             case SPLIT -> new KvRequest.Split(in.varKey(), in.timestamp());
             case RANGE_STATS -> new KvRequest.RangeStats(in.varKey());
             case UNSPLIT -> new KvRequest.Unsplit(in.varKey());
+            case RELOCATE_REPLICA ->
+                new KvRequest.RelocateReplica(
+                        in.varKey(), new NodeId(in.varint32()), new NodeId(in.varint32()));
+            case RELOCATE_LEASE ->
+                new KvRequest.RelocateLease(in.varKey(), new NodeId(in.varint32()));
+            case SCATTER -> new KvRequest.Scatter(in.varKey());
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no request of kind " + kind);
         };

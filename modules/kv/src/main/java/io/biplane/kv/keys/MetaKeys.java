@@ -11,6 +11,13 @@ import io.biplane.base.key.Span;
 public final class MetaKeys {
     private static final Key PREFIX = Key.wrap(new byte[] {0x02});
 
+    /**
+     * Its first record is that of the range with the span configs. A virtual cluster may read that
+     * one record, to find its own span configs.
+     */
+    public static final Span SPAN_CONFIG_LOOKUP =
+            lookup(TenantId.SYSTEM, SpanConfigKeys.ALL.start());
+
     private MetaKeys() {}
 
     /** Key of the addressing record of the range that ends at {@code rangeEnd}. */

@@ -22,16 +22,26 @@ public final class TenantKeys {
         if (key.compareTo(Keyspace.TENANTS_START) < 0) {
             return key.compareTo(table(TenantId.SYSTEM, FIRST_USER_TABLE_ID)) >= 0;
         }
-        if (!key.startsWith(Keyspace.TENANTS_START)) {
+        Key prefix = prefixOf(key);
+        if (prefix.equals(Keyspace.TENANTS_START)) {
             return false;
         }
-        OptionalInt length = OrderedNumbers.lengthAt(key.bytes(), 1);
-        if (length.isEmpty()) {
-            return false;
-        }
-        Key prefix = Key.wrap(Arrays.copyOf(key.bytes(), 1 + length.getAsInt()));
         return key.equals(prefix)
                 || key.compareTo(OrderedNumbers.append(prefix, FIRST_USER_TABLE_ID)) >= 0;
+    }
+
+    /**
+     * The {@link #prefix} of the virtual cluster that a key belongs to;
+     * {@link Keyspace#TENANTS_START} for a key above the system's that names none.
+     */
+    public static Key prefixOf(Key key) {
+        if (key.compareTo(Keyspace.TENANTS_START) < 0) {
+            return Key.MIN;
+        }
+        OptionalInt length = OrderedNumbers.lengthAt(key.bytes(), 1);
+        return key.startsWith(Keyspace.TENANTS_START) && length.isPresent()
+                ? Key.wrap(Arrays.copyOf(key.bytes(), 1 + length.getAsInt()))
+                : Keyspace.TENANTS_START;
     }
 
     /**

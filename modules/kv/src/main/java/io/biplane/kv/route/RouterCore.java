@@ -19,6 +19,7 @@ import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.MetaKeys;
+import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
@@ -262,8 +263,9 @@ final class RouterCore {
         RangeDescriptor meta = cache.find(MetaKeys.record(Key.MIN))
                 .map(RangeCache.Entry::descriptor)
                 .orElse(setup.metaRange());
-        KvRequest scan =
-                new KvRequest.Scan(MetaKeys.lookup(setup.tenant(), key), LOOKUP_RECORDS, false);
+        KvRequest scan = !setup.tenant().isSystem() && SpanConfigKeys.ALL.contains(key)
+                ? new KvRequest.Scan(MetaKeys.SPAN_CONFIG_LOOKUP, 1, false)
+                : new KvRequest.Scan(MetaKeys.lookup(setup.tenant(), key), LOOKUP_RECORDS, false);
         BatchRequest batch = new BatchRequest(
                 setup.tenant(),
                 new TxnId(setup.self().value(), 0, 0),

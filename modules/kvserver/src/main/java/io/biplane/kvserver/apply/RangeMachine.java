@@ -4,6 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kvserver.command.AppliedState;
@@ -102,7 +103,8 @@ public final class RangeMachine {
                     // The new range copies from the engine, which must hold all earlier entries.
                     commit(after, batch);
                     batch = WriteBatch.builder();
-                    RightHalf.write(engine, self, split, format.getAsInt(), batch);
+                    RightHalf.write(
+                            engine, self, split, after.gcThreshold(), format.getAsInt(), batch);
                 }
                 batch.append(command.get().batch());
             }
@@ -127,6 +129,13 @@ public final class RangeMachine {
         if (!after.lease().equals(before.lease())) {
             byte[] lease = RangeCodec.bytes(after.lease().orElseThrow(), form);
             put(batch, RangeRecords.lease(descriptor.id()), lease, form);
+        }
+        if (after.gcThreshold().isAfter(before.gcThreshold())) {
+            put(
+                    batch,
+                    RangeRecords.gcThreshold(descriptor.id()),
+                    after.gcThresholdRecord(form),
+                    form);
         }
         if (descriptor != before.descriptor()) {
             put(
@@ -193,13 +202,28 @@ public final class RangeMachine {
             return new RangeState(
                     new AppliedState(entry.index(), entry.term(), applied.leaseIndex(), digest),
                     at.descriptor(),
-                    at.lease());
+                    at.lease(),
+                    at.gcThreshold());
         }
         ReplicatedCommand effective = command.orElseThrow();
         long leaseIndex = Math.max(applied.leaseIndex(), effective.leaseIndex());
         AppliedState next = new AppliedState(
                 entry.index(), entry.term(), leaseIndex, CommandDigest.fold(digest, effective));
         Trigger.Metadata after = effective.trigger().apply(at.metadata());
-        return new RangeState(next, after.descriptor(), after.lease());
+        return new RangeState(
+                next,
+                after.descriptor(),
+                after.lease(),
+                gcThreshold(at.gcThreshold(), effective.batch()));
+    }
+
+    private static Timestamp gcThreshold(Timestamp before, WriteBatch batch) {
+        Timestamp threshold = before;
+        for (WriteOperation operation : batch.operations()) {
+            if (operation instanceof WriteOperation.CollectGarbage garbage) {
+                threshold = threshold.max(garbage.threshold());
+            }
+        }
+        return threshold;
     }
 }

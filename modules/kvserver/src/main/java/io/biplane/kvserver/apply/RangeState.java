@@ -1,6 +1,9 @@
 package io.biplane.kvserver.apply;
 
+import io.biplane.base.codec.RecordReader;
+import io.biplane.base.codec.RecordWriter;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
@@ -16,8 +19,18 @@ import java.util.Optional;
  * What a replica knows besides rows, as of one log index. Immutable.
  *
  * @param lease empty until the range's first one
+ * @param gcThreshold versions that only a read below it could see may be gone; never falls
  */
-public record RangeState(AppliedState applied, RangeDescriptor descriptor, Optional<Lease> lease) {
+public record RangeState(
+        AppliedState applied,
+        RangeDescriptor descriptor,
+        Optional<Lease> lease,
+        Timestamp gcThreshold) {
+    /** The state of a range that has all its history. */
+    public RangeState(AppliedState applied, RangeDescriptor descriptor, Optional<Lease> lease) {
+        this(applied, descriptor, lease, Timestamp.ZERO);
+    }
+
     /** Sequence of the lease in force, 0 before the first. */
     public long leaseSequence() {
         return lease.map(Lease::sequence).orElse(0L);
@@ -41,7 +54,10 @@ public record RangeState(AppliedState applied, RangeDescriptor descriptor, Optio
                         RangeCodec.descriptor(
                                 engine.local(RangeRecords.descriptor(range)).orElseThrow(), newest),
                         engine.local(RangeRecords.lease(range))
-                                .map(lease -> RangeCodec.lease(lease, newest))));
+                                .map(lease -> RangeCodec.lease(lease, newest)),
+                        engine.local(RangeRecords.gcThreshold(range))
+                                .map(bytes -> new RecordReader(bytes, newest).timestamp())
+                                .orElse(Timestamp.ZERO)));
     }
 
     /** Adds what makes the engine hold this state, in records of {@code format}. */
@@ -51,5 +67,12 @@ public record RangeState(AppliedState applied, RangeDescriptor descriptor, Optio
         batch.putLocal(RangeRecords.descriptor(range), RangeCodec.bytes(descriptor, format));
         lease.ifPresent(
                 held -> batch.putLocal(RangeRecords.lease(range), RangeCodec.bytes(held, format)));
+        if (!gcThreshold.isZero()) {
+            batch.putLocal(RangeRecords.gcThreshold(range), gcThresholdRecord(format));
+        }
+    }
+
+    byte[] gcThresholdRecord(int format) {
+        return new RecordWriter(format, 16).timestamp(gcThreshold).toBytes();
     }
 }

@@ -1,6 +1,7 @@
 package io.biplane.kvserver.apply;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
@@ -31,7 +32,12 @@ final class RightHalf {
      * @param engine must hold everything that was applied before the split
      */
     static void write(
-            Engine engine, NodeId self, Trigger.Split split, int format, WriteBatch.Builder batch) {
+            Engine engine,
+            NodeId self,
+            Trigger.Split split,
+            Timestamp gcThreshold,
+            int format,
+            WriteBatch.Builder batch) {
         RangeDescriptor right = split.right();
         if (!isStillMember(engine, self, right)) {
             batch.clear(right.span());
@@ -39,7 +45,8 @@ final class RightHalf {
         }
         AppliedState initial =
                 new AppliedState(BootstrapPlan.INITIAL_INDEX, BootstrapPlan.INITIAL_TERM, 0, 0);
-        new RangeState(initial, right, Optional.of(split.rightLease())).store(batch, format);
+        new RangeState(initial, right, Optional.of(split.rightLease()), gcThreshold)
+                .store(batch, format);
         ReplayRecords.copy(engine, split.left().id(), right.id(), batch);
     }
 

@@ -7,11 +7,19 @@ import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.address.Locality;
+import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.MetaKeys;
+import io.biplane.kv.keys.SpanConfigKeys;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kvserver.spanconfig.PlacementDefaults;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
+import io.biplane.settings.zone.SpanConfig;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.settings.zone.ZoneField;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +71,29 @@ public record BootstrapPlan(List<RangeSeed> seeds) {
             }
         }
         throw new IllegalArgumentException("no range holds " + key);
+    }
+
+    /** What the cluster's processes are started with. */
+    public PlacementDefaults placement() {
+        return new PlacementDefaults(
+                seeds.isEmpty()
+                        ? PlacementDefaults.STANDARD.numReplicas()
+                        : seeds.get(seeds.size() - 1).wantedVoters(),
+                seeds.stream()
+                        .filter(RangeSeed::isPinned)
+                        .map(seed -> seed.descriptor().span())
+                        .toList());
+    }
+
+    /** The span configs that the cluster begins with. */
+    public SpanConfigs spanConfigs(SpanConfig defaults) {
+        return SpanConfigs.of(
+                defaults,
+                seeds.stream()
+                        .flatMap(seed -> seed.rows().stream())
+                        .filter(row -> SpanConfigKeys.ALL.contains(row.key()))
+                        .map(row -> new KvResponse.Row(row.key(), row.value()))
+                        .toList());
     }
 
     /** A node that may take replicas, and where it stands. */
@@ -136,7 +167,10 @@ public record BootstrapPlan(List<RangeSeed> seeds) {
 
         /** The plan, with the meta records that address its ranges. */
         public BootstrapPlan build() {
-            List<RangeDescriptor> descriptors = descriptors();
+            List<RangeDescriptor> descriptors = placement.balanced(
+                    descriptors(),
+                    range -> pinnedByStart.containsKey(range.span().start()));
+            addSpanConfigs();
             rows.put(
                     Keyspace.LAST_RANGE_ID,
                     new ByteWriter(8).i64(descriptors.size()).toBytes());
@@ -162,6 +196,22 @@ public record BootstrapPlan(List<RangeSeed> seeds) {
                         held));
             }
             return new BootstrapPlan(seeds);
+        }
+
+        /** One record where the number of replicas changes, and one for each virtual cluster. */
+        private void addSpanConfigs() {
+            replicationByStart.forEach((start, replication) -> {
+                Map.Entry<Key, Integer> before = replicationByStart.lowerEntry(start);
+                if (before == null
+                        || !before.getValue().equals(replication)
+                        || start.equals(TenantKeys.prefixOf(start))) {
+                    rows.put(
+                            SpanConfigKeys.record(start),
+                            ZoneConfig.EMPTY
+                                    .with(ZoneField.NUM_REPLICAS, replication.toString())
+                                    .bytes());
+                }
+            });
         }
 
         private List<RangeDescriptor> descriptors() {

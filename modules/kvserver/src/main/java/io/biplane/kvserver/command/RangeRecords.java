@@ -47,6 +47,11 @@ public final class RangeRecords {
         return key(range, 'd');
     }
 
+    /** Holds the GC threshold; absent until garbage has been collected. */
+    public static Key gcThreshold(RangeId range) {
+        return key(range, 'g');
+    }
+
     /** Holds the lease; absent until there is one. */
     public static Key lease(RangeId range) {
         return key(range, 'l');

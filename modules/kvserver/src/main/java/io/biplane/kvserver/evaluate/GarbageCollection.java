@@ -4,11 +4,13 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Which old versions of a range's rows go, and who comes too late to read them. Owned by the
- * range's replica. State: when its leaseholder looks next.
+ * range's replica. State: when its leaseholder looked last.
  *
  * <p>Source: CockroachDB's GC queue and threshold; docs/reference/operations.md §8.
  */
@@ -22,31 +24,34 @@ public final class GarbageCollection {
     /** The least time that versions are kept longer than they can be read. Our choice. */
     private static final long MARGIN_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
-    private final long ttlNanos;
+    private final Supplier<OptionalLong> ttlNanos;
+    private final Supplier<Timestamp> threshold;
 
     /** The next leaseholder's clock may be behind. Our choice: twice what clocks may differ. */
     private final long marginNanos;
 
-    /** In virtual time since the beginning; nothing is old enough before. */
-    private long dueAtNanos;
+    /** The last look, in virtual time since the beginning; 0 before the first. */
+    private long lookedAtNanos;
 
     /**
-     * @param ttlNanos what was overwritten longer ago goes; above 0
+     * @param ttlNanos what was overwritten longer ago goes; above 0. While it is empty, because the
+     *     node has not read the span configs, nothing goes
+     * @param threshold up to which the range's history has been collected
      * @param maxOffsetNanos how far any two clocks may be apart
      */
-    public GarbageCollection(long ttlNanos, long maxOffsetNanos) {
+    public GarbageCollection(
+            Supplier<OptionalLong> ttlNanos, Supplier<Timestamp> threshold, long maxOffsetNanos) {
         this.ttlNanos = ttlNanos;
+        this.threshold = threshold;
         this.marginNanos = Math.max(MARGIN_NANOS_MIN, 2 * maxOffsetNanos);
-        this.dueAtNanos = ttlNanos + intervalNanos();
     }
 
-    private long intervalNanos() {
-        return Math.min(INTERVAL_NANOS_MAX, ttlNanos / LOOKS);
-    }
-
-    /** Whether it is time to look. */
+    /** Whether it is time to look. Nothing is old enough until one TTL has passed. */
     public boolean isDue(long nowNanos) {
-        return nowNanos >= dueAtNanos;
+        OptionalLong ttl = ttlNanos.get();
+        return ttl.isPresent()
+                && nowNanos - Math.max(lookedAtNanos, ttl.getAsLong())
+                        >= Math.min(INTERVAL_NANOS_MAX, ttl.getAsLong() / LOOKS);
     }
 
     /**
@@ -56,15 +61,25 @@ public final class GarbageCollection {
      * @return what was overwritten up to this time is to go
      */
     public Timestamp look(long nowNanos, Timestamp now) {
-        dueAtNanos = nowNanos + intervalNanos();
-        return now.plusNanos(-ttlNanos - marginNanos);
+        lookedAtNanos = nowNanos;
+        return now.plusNanos(-ttlNanos.get().orElseThrow() - marginNanos);
     }
 
-    /** Why a batch cannot be evaluated that reads, or has read, at {@code readAt}. */
+    /**
+     * Why a batch cannot be evaluated that reads, or has read, at {@code readAt}. The TTL alone
+     * would not do: it may have been raised since the last collection.
+     */
     Optional<BatchReply> refusal(Timestamp readAt, Timestamp now) {
-        if (readAt.isZero() || readAt.wallNanos() >= now.wallNanos() - ttlNanos) {
+        if (readAt.isZero()) {
             return Optional.empty();
         }
-        return Optional.of(new BatchReply.BeforeGcThreshold(readAt, now.plusNanos(-ttlNanos)));
+        Timestamp oldest = threshold.get();
+        OptionalLong ttl = ttlNanos.get();
+        if (ttl.isPresent() && readAt.wallNanos() < now.wallNanos() - ttl.getAsLong()) {
+            oldest = oldest.max(now.plusNanos(-ttl.getAsLong()));
+        }
+        return oldest.isAfter(readAt)
+                ? Optional.of(new BatchReply.BeforeGcThreshold(readAt, oldest))
+                : Optional.empty();
     }
 }

@@ -43,7 +43,8 @@ public final class GossipWire {
         exchange.stores()
                 .forEach(store -> out.varint(store.node().value())
                         .timestamp(store.at())
-                        .varint(store.leases()));
+                        .varint(store.leases())
+                        .varint(store.replicas()));
     }
 
     private static Exchange readExchange(WireReader in) {
@@ -55,7 +56,8 @@ public final class GossipWire {
     }
 
     private static StoreCapacity readStore(WireReader in) {
-        return new StoreCapacity(new NodeId(in.varint32()), in.timestamp(), in.varint32());
+        return new StoreCapacity(
+                new NodeId(in.varint32()), in.timestamp(), in.varint32(), in.varint32());
     }
 
     private static void write(News news, WireWriter out) {

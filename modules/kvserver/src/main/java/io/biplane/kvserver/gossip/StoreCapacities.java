@@ -30,6 +30,12 @@ public final class StoreCapacities {
         return known == null ? OptionalInt.empty() : OptionalInt.of(known.leases());
     }
 
+    /** How many replicas that count for rebalancing a node has; empty before anything was heard. */
+    public OptionalInt replicas(NodeId node) {
+        StoreCapacity known = latest.get(node);
+        return known == null ? OptionalInt.empty() : OptionalInt.of(known.replicas());
+    }
+
     /** All that is known, in order of nodes. */
     List<StoreCapacity> all() {
         return all;

@@ -9,5 +9,6 @@ import io.biplane.base.key.Timestamp;
  *
  * @param at when the node said so, by its hybrid clock; the latest counts
  * @param leases of how many ranges it holds the lease
+ * @param replicas how many it has of ranges that are rebalanced
  */
-public record StoreCapacity(NodeId node, Timestamp at, int leases) {}
+public record StoreCapacity(NodeId node, Timestamp at, int leases, int replicas) {}

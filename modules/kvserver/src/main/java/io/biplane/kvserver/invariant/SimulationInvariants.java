@@ -22,6 +22,7 @@ import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.StoreLiveness;
 import io.biplane.kvserver.liveness.SupportView;
 import io.biplane.kvserver.replica.ReplicaObserver;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
 
@@ -38,6 +39,8 @@ import java.util.function.UnaryOperator;
  * breaks a property.
  */
 public final class SimulationInvariants implements ReplicaObserver {
+    private Optional<SpanConfigs> spanConfigs = Optional.empty();
+
     /**
      * One of so many requests has a look at the range's other replicas: who comes back to an old
      * lease does so without any event that would tell.
@@ -339,6 +342,16 @@ public final class SimulationInvariants implements ReplicaObserver {
         return rightHalves.values().stream()
                 .map(range -> watch(range).descriptor.orElseThrow())
                 .toList();
+    }
+
+    @Override
+    public void configured(SpanConfigs configs) {
+        spanConfigs = Optional.of(configs);
+    }
+
+    /** What a node has read last; empty before the first read. */
+    public Optional<SpanConfigs> spanConfigs() {
+        return spanConfigs;
     }
 
     @Override

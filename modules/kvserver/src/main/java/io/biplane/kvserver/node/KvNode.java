@@ -32,6 +32,8 @@ import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
 
+import java.util.Optional;
+
 /** Puts the actors of a node's key-value layer together. */
 public final class KvNode {
     private KvNode() {}
@@ -72,6 +74,7 @@ public final class KvNode {
                 new NodeView<>(LivenessView.EMPTY),
                 new NodeView<>(SupportView.EMPTY),
                 new StoreCapacities(),
+                new NodeView<>(Optional.empty()),
                 settings,
                 nodes.newestFormat());
         NodeView<TenantDirectory> tenants = new NodeView<>(TenantDirectory.EMPTY);
@@ -98,6 +101,7 @@ public final class KvNode {
                         services,
                         nodeLiveness)),
                 "gossip");
+        views.spanConfigs().onChange(configs -> configs.ifPresent(config.observer()::configured));
         views.support().onChange(view -> config.observer().supports(config.self(), view, clock));
         ActorRef<StoreLiveness.Command> storeLiveness = context.spawn(
                 StoreLiveness.create(

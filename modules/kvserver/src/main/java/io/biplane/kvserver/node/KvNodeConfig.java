@@ -9,7 +9,6 @@ import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
-import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.settings.kv.KvConfig;
@@ -73,7 +72,7 @@ public record KvNodeConfig(
                 ReplicaSettings.of(
                         KvConfig.defaults(),
                         KvCostModel.defaults(),
-                        SpanConfigs.of(cluster.plan())),
+                        cluster.plan().placement()),
                 version,
                 HeapEngine::open,
                 ReplicaObserver.NONE);

@@ -6,7 +6,10 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.kvserver.gossip.StoreCapacities;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.SupportView;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.settings.registry.LiveSettings;
+
+import java.util.Optional;
 
 /**
  * What replicas read of their node without messages.
@@ -16,6 +19,7 @@ import io.biplane.settings.registry.LiveSettings;
  * @param liveness node liveness
  * @param support store liveness
  * @param stores how full the stores of all nodes are
+ * @param spanConfigs empty until this process has read them; the cluster sets it
  * @param settings what cluster settings say; the cluster sets it
  * @param newestFormat the newest form of records that this binary reads
  */
@@ -25,5 +29,6 @@ public record NodeViews(
         NodeView<LivenessView> liveness,
         NodeView<SupportView> support,
         StoreCapacities stores,
+        NodeView<Optional<SpanConfigs>> spanConfigs,
         LiveSettings settings,
         int newestFormat) {}

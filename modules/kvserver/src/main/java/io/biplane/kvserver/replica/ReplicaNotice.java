@@ -75,6 +75,10 @@ public sealed interface ReplicaNotice {
     @TraceName("replica-notice.snapshot-blocked")
     record SnapshotBlocked(RangeId range, RangeId blocker) implements ReplicaNotice {}
 
+    /** A request to move the range has reached its leaseholder. The store answers it. */
+    @TraceName("replica-notice.relocation-admitted")
+    record RelocationAdmitted(RangeId range, Replica.Execute execute) implements ReplicaNotice {}
+
     /** A membership change asked for has ended, one way or the other. */
     @TraceName("replica-notice.replicas-changed")
     record ReplicasChanged(RangeId range, boolean isDone, String detail) implements ReplicaNotice {}

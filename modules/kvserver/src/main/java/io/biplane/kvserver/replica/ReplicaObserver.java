@@ -12,6 +12,7 @@ import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.SupportView;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
 
@@ -46,6 +47,9 @@ public interface ReplicaObserver {
 
     /** A node's engine no longer holds a range. */
     default void released(NodeId node, RangeId range) {}
+
+    /** A node has read span configs that are new to it. */
+    default void configured(SpanConfigs configs) {}
 
     /** A replica has left its range for good. */
     default void gone(RangeId range, NodeId node) {}

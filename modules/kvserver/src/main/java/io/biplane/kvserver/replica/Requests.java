@@ -30,6 +30,7 @@ import io.biplane.kvserver.evaluate.GarbageCollection;
 import io.biplane.kvserver.evaluate.Latches;
 import io.biplane.kvserver.lease.LeaseAdvice;
 import io.biplane.kvserver.proposal.Proposals;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.storage.engine.SpanStatistics;
 import io.biplane.storage.engine.WriteBatch;
 
@@ -38,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
@@ -108,7 +110,8 @@ final class Requests {
         this.door =
                 new ClockDoor(clock(), context.services()::emit, context.range().toString());
         this.garbage = new GarbageCollection(
-                context.node().settings().config().replication().gcTtlNanos(),
+                this::gcTtlNanos,
+                () -> group.state().orElseThrow().gcThreshold(),
                 context.node().settings().config().maxOffsetNanos());
         this.evaluator = new BatchEvaluator(
                 context.engine(),
@@ -116,6 +119,14 @@ final class Requests {
                 this::commitRecordNanos,
                 garbage,
                 this::untrusted);
+    }
+
+    private OptionalLong gcTtlNanos() {
+        Optional<SpanConfigs> configs = context.node().views().spanConfigs().current();
+        return configs.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(configs.get()
+                        .gcTtlNanos(group.state().orElseThrow().descriptor().span()));
     }
 
     /** A write that is repeated when its record is gone would take effect again. */
@@ -180,6 +191,9 @@ final class Requests {
             }
             if (adminMustWait(request.execute())) {
                 park(request);
+            } else if (request.execute().batch().requests().get(0)
+                    instanceof KvRequest.Relocation move) {
+                relocate(move, request.execute());
             } else {
                 enter(request.execute());
             }
@@ -202,6 +216,18 @@ final class Requests {
         return !replicating.isEmpty()
                 && context.nowNanos() - replicating.values().iterator().next()
                         >= KvClient.patienceNanos(context.node().views().settings());
+    }
+
+    /** It takes no latch: the range serves while it moves. */
+    private void relocate(KvRequest.Relocation move, Replica.Execute execute) {
+        if (group.state().orElseThrow().descriptor().span().contains(move.key())) {
+            context.node()
+                    .ports()
+                    .store()
+                    .tell(new ReplicaNotice.RelocationAdmitted(context.range(), execute));
+        } else {
+            answer(execute, splitter.mismatch(move.span()));
+        }
     }
 
     private boolean adminMustWait(Replica.Execute execute) {
@@ -444,7 +470,7 @@ final class Requests {
 
     /** Has all replicas drop the versions that no batch may read any more, if that is due. */
     void collectGarbage(long nowNanos) {
-        if (!garbage.isDue(nowNanos) || !leasing.maySatisfy()) {
+        if (!leasing.holds() || !garbage.isDue(nowNanos) || !leasing.maySatisfy()) {
             return;
         }
         Span span = group.state().orElseThrow().descriptor().span();

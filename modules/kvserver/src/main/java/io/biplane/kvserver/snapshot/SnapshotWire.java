@@ -108,6 +108,7 @@ public final class SnapshotWire {
         RangeCodec.write(out, data.state().descriptor());
         out.bool(data.state().lease().isPresent());
         data.state().lease().ifPresent(lease -> RangeCodec.write(out, lease));
+        out.timestamp(data.state().gcThreshold());
         WriteBatchCodec.write(out, data.content());
     }
 
@@ -153,7 +154,8 @@ public final class SnapshotWire {
         RangeState state = new RangeState(
                 AppliedState.of(in.bytes(), RecordFormat.FIXED),
                 RangeCodec.readDescriptor(in),
-                in.bool() ? Optional.of(RangeCodec.readLease(in)) : Optional.empty());
+                in.bool() ? Optional.of(RangeCodec.readLease(in)) : Optional.empty(),
+                in.timestamp());
         SnapshotData data = new SnapshotData(state, WriteBatchCodec.readSnapshot(in));
         Snapshot snapshot = new Snapshot(snapshotIndex, snapshotTerm, members, data);
         return new Offer(

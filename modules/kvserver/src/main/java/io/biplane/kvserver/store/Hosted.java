@@ -46,6 +46,11 @@ record Hosted(
         return status.flatMap(ReplicaStatus::descriptor);
     }
 
+    /** The range, if its lease and leadership are here. */
+    Optional<RangeDescriptor> served() {
+        return holdsLease() && isLeader() ? descriptor() : Optional.empty();
+    }
+
     /** Whether the node leads the range or holds its lease, as known here. */
     boolean dependsOn(NodeId node) {
         if (status.isEmpty()) {

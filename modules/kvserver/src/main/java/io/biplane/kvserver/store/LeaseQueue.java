@@ -2,124 +2,79 @@ package io.biplane.kvserver.store;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
-import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kv.api.ReplicaDescriptor;
-import io.biplane.kvserver.change.NodeState;
-import io.biplane.kvserver.gossip.StoreCapacities;
-import io.biplane.kvserver.gossip.StoreCapacity;
-import io.biplane.kvserver.liveness.LivenessView;
+import io.biplane.kvserver.allocator.LeaseAllocator;
+import io.biplane.kvserver.allocator.StorePool;
 import io.biplane.kvserver.replica.Replica;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 
-import java.util.Optional;
-import java.util.OptionalInt;
-
 /**
- * Hands leases over to nodes that hold fewer, one range a second, so that a node that came back
- * gets its share again. Source: CockroachDB's lease queue and its convergence by lease counts
- * ({@code allocatorimpl/allocator.go}).
- *
- * <p>Nodes are compared by the leases of their whole stores, which gossip tells; a node that
- * nothing was heard of is left out. Simplified: load and latency do not count.
+ * Moves leases to the nodes that their zones prefer. It also hands one lease a second to a node
+ * that holds fewer, so that a node that came back gets its share again. Source: CockroachDB's lease
+ * queue.
  */
-final class LeaseQueue implements StoreQueue {
+final class LeaseQueue {
     private static final Setting<Double> THRESHOLD =
             Setting.fraction("kv.allocator.lease_rebalance_threshold", SettingScope.SYSTEM_ONLY);
 
-    /**
-     * Between two ranges. Source: CockroachDB's scanner waits no longer, and its least time between
-     * two transfers is as long.
-     */
-    private static final long INTERVAL_NANOS = 1_000_000_000L;
-    /** Fewer leases above the mean are left alone. Source: as of the class. */
-    private static final int EXCESS_MIN = 5;
-
     private final StoreSetup setup;
     private final Replicas replicas;
+    private final Allocation allocation;
+
     /** Looked at last; the next one follows it in order of ids. */
     private RangeId last = new RangeId(1);
-    /** {@code Long.MAX_VALUE} before the first start. */
-    private long dueNanos = Long.MAX_VALUE;
 
-    LeaseQueue(StoreSetup setup, Replicas replicas) {
+    LeaseQueue(StoreSetup setup, Replicas replicas, Allocation allocation) {
         this.setup = setup;
         this.replicas = replicas;
+        this.allocation = allocation;
     }
 
-    /** Sets the first look of this process. */
-    void begin(long nowNanos) {
-        dueNanos = nowNanos + setup.services().firstRoundNanos("lease-queue", INTERVAL_NANOS);
-    }
-
-    @Override
-    public long dueNanos() {
-        return dueNanos;
-    }
-
-    @Override
-    public void run(long nowNanos) {
-        dueNanos = nowNanos + INTERVAL_NANOS;
-        report();
-        LivenessView liveness = setup.views().liveness().current();
-        if (replicas.leases() <= EXCESS_MIN || liveness.isDraining(setup.self())) {
-            return; // so few are not too many, whatever the others have
+    /** Called once a second. */
+    void run(SpanConfigs configs, StorePool pool) {
+        if (configs.hasLeasePreferences()) {
+            replicas.served().forEach(range -> followPreferences(range, configs, pool));
         }
-        replicas.servedAfter(last).ifPresent(range -> {
-            last = range;
-            Hosted hosted = replicas.byRange().get(range);
-            target(hosted.descriptor().orElseThrow(), liveness)
-                    .ifPresent(to -> hosted.ref().tell(new Replica.TransferLease(to)));
-        });
-    }
-
-    /** Lets the others know how many leases there are here, when that has changed. */
-    private void report() {
-        StoreCapacities stores = setup.views().stores();
-        if (!stores.leases(setup.self()).equals(OptionalInt.of(replicas.leases()))) {
-            Timestamp now = setup.views().clock().peek();
-            stores.learn(new StoreCapacity(setup.self(), now, replicas.leases()));
+        if (replicas.leases() > LeaseAllocator.EXCESS_LEASES_MIN) {
+            replicas.servedAfter(last).ifPresent(range -> rebalance(range, configs, pool));
         }
     }
 
-    /** Of the nodes with a replica the one that holds the fewest, if this one holds too many. */
-    private Optional<NodeId> target(RangeDescriptor range, LivenessView liveness) {
-        int own = replicas.leases();
-        int sum = own;
-        int stores = 1;
-        int least = own;
-        Optional<NodeId> fewest = Optional.empty();
-        for (ReplicaDescriptor replica : range.replicas()) {
-            NodeId node = replica.node();
-            OptionalInt theirs = setup.views().stores().leases(node);
-            if (node.equals(setup.self())
-                    || replica.type() != ReplicaDescriptor.Type.VOTER
-                    || theirs.isEmpty()
-                    || state(liveness, node) != NodeState.LIVE) {
-                continue;
-            }
-            sum += theirs.getAsInt();
-            stores++;
-            if (theirs.getAsInt() < least) {
-                fewest = Optional.of(node);
-                least = theirs.getAsInt();
+    private void followPreferences(RangeDescriptor range, SpanConfigs configs, StorePool pool) {
+        if (!configs.of(range).leasePreferences().isEmpty() && isSettled(range, configs)) {
+            LeaseAllocator allocator =
+                    new LeaseAllocator(pool, range, configs.of(range), setup.self());
+            if (!allocator.isHolderPreferred()) {
+                transfer(
+                        range,
+                        allocator.best(
+                                node -> setup.views().stores().leases(node).orElse(0)));
             }
         }
-        return isUneven(own, least, (double) sum / stores) ? fewest : Optional.empty();
     }
 
-    private NodeState state(LivenessView liveness, NodeId node) {
-        return liveness.state(node, setup.views().clock().peek(), setup.views().settings());
+    private void rebalance(RangeDescriptor range, SpanConfigs configs, StorePool pool) {
+        last = range.id();
+        LeaseAllocator allocator = new LeaseAllocator(pool, range, configs.of(range), setup.self());
+        if (allocator.isHolderPreferred()
+                && isSettled(range, configs)
+                && !allocation.isPinned(range)) {
+            allocator
+                    .rebalance(
+                            setup.views().stores()::leases,
+                            setup.views().settings().value(THRESHOLD))
+                    .ifPresent(to -> transfer(range, to));
+        }
     }
 
-    /**
-     * Whether one that holds {@code own} has far more than the mean, or has more than the mean
-     * while one that holds {@code least} has far less.
-     */
-    private boolean isUneven(int own, int least, double mean) {
-        double threshold = setup.views().settings().value(THRESHOLD);
-        double excess = Math.max(mean * threshold, EXCESS_MIN);
-        return own > Math.ceil(mean + excess) || own > mean && least < Math.floor(mean - excess);
+    /** A transfer would abort a change of replicas, or follow the zone of half the range. */
+    private static boolean isSettled(RangeDescriptor range, SpanConfigs configs) {
+        return !range.isChanging() && configs.firstBorder(range.span()).isEmpty();
+    }
+
+    private void transfer(RangeDescriptor range, NodeId to) {
+        replicas.tell(range.id(), new Replica.TransferLease(to));
     }
 }

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 
 import io.biplane.base.codec.ByteWriter;
-import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.RangeDescriptor;
@@ -30,11 +29,13 @@ import io.biplane.storage.engine.LocalRecord;
 import io.biplane.storage.engine.WriteBatch;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The replicas of a store: starts them, knows them, buries them. Part of the store's actor. */
 final class Replicas {
@@ -51,6 +52,12 @@ final class Replicas {
     private final Set<RangeId> learners = new TreeSet<>();
     /** Of how many ranges this node holds the lease, as far as its replicas have reported. */
     private int leases;
+
+    /** The ranges here that rebalancing leaves alone. */
+    private final Set<RangeId> pinned = new TreeSet<>();
+
+    /** Grows whenever {@link #served} changes. */
+    private long servedVersion;
 
     Replicas(
             ActorContext<Store.Command> context,
@@ -88,20 +95,29 @@ final class Replicas {
         return leases;
     }
 
-    /** The range after another, in a circle, that this node leads and serves. */
-    Optional<RangeId> servedAfter(RangeId last) {
-        return firstServed(hosted.tailMap(last, false))
-                .or(() -> firstServed(hosted.headMap(last, true)));
+    /** How many replicas count for rebalancing. */
+    int unpinned() {
+        return hosted.size() - pinned.size();
     }
 
-    private static Optional<RangeId> firstServed(Map<RangeId, Hosted> some) {
-        for (Map.Entry<RangeId, Hosted> entry : some.entrySet()) {
-            Hosted hosted = entry.getValue();
-            if (hosted.holdsLease() && hosted.isLeader() && hosted.descriptor().isPresent()) {
-                return Optional.of(entry.getKey());
-            }
-        }
-        return Optional.empty();
+    /** The ranges that this node leads and serves, by id. */
+    List<RangeDescriptor> served() {
+        return served(hosted).toList();
+    }
+
+    long servedVersion() {
+        return servedVersion;
+    }
+
+    /** The range after another, in a circle, that this node leads and serves. */
+    Optional<RangeDescriptor> servedAfter(RangeId last) {
+        return served(hosted.tailMap(last, false))
+                .findFirst()
+                .or(() -> served(hosted.headMap(last, true)).findFirst());
+    }
+
+    private static Stream<RangeDescriptor> served(Map<RangeId, Hosted> some) {
+        return some.values().stream().flatMap(known -> known.served().stream());
     }
 
     Collection<Hosted> all() {
@@ -166,6 +182,7 @@ final class Replicas {
 
     private void startOwn(RangeDescriptor descriptor, ReplicaOrigin origin) {
         node.spans().hold(descriptor);
+        noteIfPinned(descriptor);
         setup.observer().holds(setup.self(), descriptor);
         Members.on(descriptor, setup.self())
                 .ifPresent(own -> start(descriptor.id(), own.replicaId(), origin));
@@ -264,8 +281,19 @@ final class Replicas {
     void onStatus(ReplicaStatus status) {
         hosted.computeIfPresent(status.range(), (range, known) -> {
             leases += (status.holdsLease() ? 1 : 0) - (known.holdsLease() ? 1 : 0);
-            return known.with(status);
+            Hosted next = known.with(status);
+            servedVersion += next.served().equals(known.served()) ? 0 : 1;
+            if (known.descriptor().isEmpty()) {
+                status.descriptor().ifPresent(this::noteIfPinned);
+            }
+            return next;
         });
+    }
+
+    private void noteIfPinned(RangeDescriptor range) {
+        if (setup.settings().placement().isPinned(range)) {
+            pinned.add(range.id());
+        }
     }
 
     /** Tells the kv-server how to reach a replica. */
@@ -299,6 +327,7 @@ final class Replicas {
         RangeId range = new RangeId(Long.parseLong(actorName.substring(NAME_PREFIX.length())));
         Hosted left = hosted.remove(range);
         leases -= left.holdsLease() ? 1 : 0;
+        pinned.remove(range);
         bury(range, left.goneBelow().orElseThrow());
     }
 
@@ -339,20 +368,5 @@ final class Replicas {
                                             .build())),
                     eraser);
         }
-    }
-
-    /**
-     * How many replicas each node has among the ranges known here: the store's guess of who is
-     * full.
-     */
-    TreeMap<NodeId, Integer> replicaCounts() {
-        TreeMap<NodeId, Integer> counts = new TreeMap<>();
-        for (Hosted known : hosted.values()) {
-            known.descriptor()
-                    .ifPresent(descriptor -> descriptor
-                            .replicas()
-                            .forEach(replica -> counts.merge(replica.node(), 1, Integer::sum)));
-        }
-        return counts;
     }
 }

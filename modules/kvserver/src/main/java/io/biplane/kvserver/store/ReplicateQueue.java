@@ -2,31 +2,26 @@ package io.biplane.kvserver.store;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
-import io.biplane.base.key.Timestamp;
-import io.biplane.kv.address.Locality;
 import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kv.api.ReplicaDescriptor;
-import io.biplane.kvserver.bootstrap.SpanConfigs;
-import io.biplane.kvserver.change.NodeState;
-import io.biplane.kvserver.liveness.LivenessView;
+import io.biplane.kvserver.allocator.Allocator;
+import io.biplane.kvserver.allocator.ReplicaChange;
+import io.biplane.kvserver.allocator.StorePool;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.kvserver.replica.ReplicaStatus;
-import io.biplane.settings.kv.KvConfig;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * Replaces replicas on nodes that are dead by liveness or leave the cluster, adds those that a
- * range lacks, takes away one that makes their number even, and finishes membership changes left
- * half done, for the ranges whose lease and leadership are here; one range at a time. Source:
- * CockroachDB {@code replicate_queue.go}.
+ * Changes the replicas of the ranges whose lease and leadership are here, one range at a time. The
+ * {@link Allocator} says what a range needs; this class decides when, and which range comes first.
+ * Source: CockroachDB {@code replicate_queue.go}.
  */
 final class ReplicateQueue implements StoreQueue {
     /**
@@ -43,6 +38,8 @@ final class ReplicateQueue implements StoreQueue {
 
     private final StoreSetup setup;
     private final Replicas replicas;
+    private final Allocation allocation;
+
     /** Ranges whose change came to nothing, and when they are tried again. */
     private final TreeMap<RangeId, Long> pausedUntilNanos = new TreeMap<>();
 
@@ -52,32 +49,32 @@ final class ReplicateQueue implements StoreQueue {
     /** Nodes that were to get a replica of a range, once for each try, until it is repaired. */
     private final TreeMap<RangeId, List<NodeId>> tried = new TreeMap<>();
 
+    /** Ranges that are being moved on request; the queue leaves them alone meanwhile. */
+    private final Set<RangeId> reserved = new TreeSet<>();
+
     /** The one range whose replicas are being changed; the next waits for its end. */
     private Optional<Order> underWay = Optional.empty();
+
     /** When the ranges are looked through next; {@code Long.MAX_VALUE} before the first start. */
     private long dueNanos = Long.MAX_VALUE;
 
     private record Order(RangeId range, long sinceNanos) {}
 
-    private record Repair(RangeId range, Replica.ChangeReplicas change) {}
+    private record Repair(RangeId range, ReplicaChange change) {}
 
-    ReplicateQueue(StoreSetup setup, Replicas replicas) {
+    ReplicateQueue(StoreSetup setup, Replicas replicas, Allocation allocation) {
         this.setup = setup;
         this.replicas = replicas;
+        this.allocation = allocation;
     }
 
-    private KvConfig config() {
-        return setup.settings().config();
+    private long intervalNanos() {
+        return setup.settings().config().replication().queueIntervalNanos();
     }
 
     /** Sets the first look of this process. */
     void begin(long nowNanos) {
-        long periodNanos = config().replication().queueIntervalNanos();
-        dueNanos = nowNanos + setup.services().firstRoundNanos("replicate-queue", periodNanos);
-    }
-
-    private void schedule(long nowNanos) {
-        dueNanos = nowNanos + config().replication().queueIntervalNanos();
+        dueNanos = nowNanos + setup.services().firstRoundNanos("replicate-queue", intervalNanos());
     }
 
     @Override
@@ -91,9 +88,9 @@ final class ReplicateQueue implements StoreQueue {
      */
     void onEnded(RangeId range, boolean isDone, long nowNanos) {
         overdue.remove(range);
-        if (underWay.map(Order::range).equals(Optional.of(range))) {
+        if (isChanging(range)) {
             if (!isDone) {
-                pausedUntilNanos.put(range, nowNanos + config().replication().queueIntervalNanos());
+                pausedUntilNanos.put(range, nowNanos + intervalNanos());
             }
             underWay = Optional.empty();
             dueNanos = nowNanos;
@@ -103,6 +100,12 @@ final class ReplicateQueue implements StoreQueue {
     /** Looks soon. Source: CockroachDB {@code makeOnNodeDecommissioningCallback}, at once. */
     void onNodeLeaves(long nowNanos) {
         lookSoon(nowNanos);
+    }
+
+    /** Looks at once, also at the ranges whose last change failed. */
+    void onConfigsChanged(long nowNanos) {
+        pausedUntilNanos.clear();
+        dueNanos = nowNanos;
     }
 
     private void lookSoon(long nowNanos) {
@@ -121,28 +124,52 @@ final class ReplicateQueue implements StoreQueue {
         Hosted before = replicas.byRange().get(status.range());
         boolean hasCome = before != null
                 && !(before.holdsLease() && before.isLeader())
-                && status.descriptor().filter(this::needsRepair).isPresent();
+                && status.descriptor()
+                        .filter(range -> needsRepair(range, allocation.pool()))
+                        .isPresent();
         if (hasCome) {
             dueNanos = nowNanos;
         }
         return hasCome;
     }
 
-    private boolean needsRepair(RangeDescriptor descriptor) {
-        LivenessView liveness = setup.views().liveness().current();
-        return descriptor.isChanging()
-                || isEven(descriptor)
-                        && (lacks(descriptor, liveness) || hasSurplus(descriptor, liveness))
-                || !toReplace(descriptor, liveness).isEmpty();
+    private boolean needsRepair(RangeDescriptor range, StorePool pool) {
+        return range.isChanging()
+                || allocation
+                        .configs()
+                        .filter(configs ->
+                                new Allocator(pool, range, configs.of(range)).needsRepair())
+                        .isPresent();
     }
 
-    /** Such a group bears no more failures than a smaller one, and has more nodes that may fail. */
-    private static boolean isEven(RangeDescriptor descriptor) {
-        return descriptor.replicas().size() % 2 == 0;
+    boolean isIdle() {
+        return underWay.isEmpty();
     }
 
-    private int needed(RangeDescriptor descriptor, List<NodeId> nodes) {
-        return setup.settings().spans().neededVoters(descriptor, nodes.size());
+    /** Whether this queue's change of the range is under way. */
+    boolean isChanging(RangeId range) {
+        return underWay.map(Order::range).equals(Optional.of(range));
+    }
+
+    void reserve(RangeId range) {
+        reserved.add(range);
+    }
+
+    void release(RangeId range) {
+        reserved.remove(range);
+    }
+
+    /** Begins a change that is no repair, unless the range has to wait. Only while it is idle. */
+    boolean offer(RangeId range, ReplicaChange change, long nowNanos) {
+        if (mustWait(range)) {
+            return false;
+        }
+        order(range, change, nowNanos);
+        return true;
+    }
+
+    private boolean mustWait(RangeId range) {
+        return pausedUntilNanos.containsKey(range) || reserved.contains(range);
     }
 
     /**
@@ -150,7 +177,7 @@ final class ReplicateQueue implements StoreQueue {
      */
     @Override
     public void run(long nowNanos) {
-        schedule(nowNanos);
+        dueNanos = nowNanos + intervalNanos();
         scan(nowNanos);
         replicas.checkMemberships();
     }
@@ -170,31 +197,39 @@ final class ReplicateQueue implements StoreQueue {
         List<RangeId> inTurn = new ArrayList<>(replicas.byRange().keySet());
         inTurn.removeAll(overdue);
         inTurn.addAll(overdue);
-        LivenessView liveness = setup.views().liveness().current();
-        TreeMap<NodeId, Integer> counts = replicas.replicaCounts();
+        StorePool pool = allocation.pool();
         List<Repair> repairs = new ArrayList<>();
         for (RangeId range : inTurn) {
-            Hosted hosted = replicas.byRange().get(range);
-            if (!hosted.holdsLease()
-                    || !hosted.isLeader()
-                    || hosted.descriptor().isEmpty()
-                    || pausedUntilNanos.containsKey(range)) {
+            Optional<RangeDescriptor> served = replicas.byRange().get(range).served();
+            if (served.isEmpty() || mustWait(range)) {
                 continue;
             }
-            RangeDescriptor descriptor = hosted.descriptor().get();
-            Optional<Replica.ChangeReplicas> repair = repair(descriptor, liveness, counts);
+            Optional<ReplicaChange> repair = repair(served.get(), pool);
             if (repair.isPresent()) {
                 repairs.add(new Repair(range, repair.get()));
                 continue;
             }
             tried.remove(range);
-            if (needsRepair(descriptor)) {
+            if (needsRepair(served.get(), pool)) {
                 lookSoon(nowNanos); // for a node to join or come back, as from a purgatory
             }
         }
         repairs.stream()
-                .min(urgency(liveness))
+                .min(urgency(pool))
                 .ifPresent(first -> order(first.range(), first.change(), nowNanos));
+    }
+
+    /** A range that is about to be split waits, since each half may want other replicas. */
+    private Optional<ReplicaChange> repair(RangeDescriptor range, StorePool pool) {
+        if (range.isChanging()) {
+            return Optional.of(ReplicaChange.FINISH);
+        }
+        return allocation.configs().flatMap(configs -> {
+            Allocator allocator = new Allocator(pool, range, configs.of(range));
+            return configs.firstBorder(range.span()).isEmpty() || allocator.hasReplicaToReplace()
+                    ? allocator.repair(setup.self(), tried.getOrDefault(range.id(), List.of()))
+                    : Optional.empty();
+        });
     }
 
     /**
@@ -202,175 +237,25 @@ final class ReplicateQueue implements StoreQueue {
      * replica that still votes can wait for those that do not. Source: CockroachDB
      * {@code AllocatorAction.Priority}.
      */
-    private Comparator<Repair> urgency(LivenessView liveness) {
+    private Comparator<Repair> urgency(StorePool pool) {
         return Comparator.<Repair, Boolean>comparing(
                         repair -> !repair.change().add().map(setup::isConnected).orElse(true))
                 .thenComparing(repair -> overdue.contains(repair.range()))
                 .thenComparing(repair -> !overdue.contains(repair.range())
                         && repair.change()
                                 .remove()
-                                .filter(node -> isLive(liveness, node))
+                                .filter(node -> pool.store(node).isLive())
                                 .isPresent());
     }
 
-    private void order(RangeId range, Replica.ChangeReplicas repair, long nowNanos) {
+    private void order(RangeId range, ReplicaChange change, long nowNanos) {
         underWay = Optional.of(new Order(range, nowNanos));
-        repair.add()
+        change.add()
                 .ifPresent(node ->
                         tried.computeIfAbsent(range, first -> new ArrayList<>()).add(node));
-        replicas.byRange().get(range).ref().tell(repair);
-    }
-
-    private Optional<Replica.ChangeReplicas> repair(
-            RangeDescriptor descriptor, LivenessView liveness, TreeMap<NodeId, Integer> counts) {
-        if (descriptor.isChanging()) {
-            return Optional.of(new Replica.ChangeReplicas(Optional.empty(), Optional.empty()));
-        }
-        for (NodeId node : toReplace(descriptor, liveness)) {
-            Optional<NodeId> target = target(descriptor, Optional.of(node), liveness, counts);
-            if (target.isPresent() || isSpared(descriptor, node, liveness)) {
-                return Optional.of(new Replica.ChangeReplicas(target, Optional.of(node)));
-            }
-        }
-        if (lacks(descriptor, liveness)) {
-            return target(descriptor, Optional.empty(), liveness, counts)
-                    .map(node -> new Replica.ChangeReplicas(Optional.of(node), Optional.empty()));
-        }
-        return Optional.of(descriptor)
-                .filter(range -> hasSurplus(range, liveness))
-                .flatMap(range -> leastNeeded(range, liveness, counts))
-                .map(node -> new Replica.ChangeReplicas(Optional.empty(), Optional.of(node)));
-    }
-
-    /**
-     * Whether a range is to get a voter. An odd number grows only as far as nodes are there at
-     * present, so that it is not left even. Source: CockroachDB {@code CheckAvoidsFragileQuorum}.
-     */
-    private boolean lacks(RangeDescriptor descriptor, LivenessView liveness) {
-        List<NodeId> nodes = liveness.active().stream()
-                .filter(node -> isEven(descriptor) || isThere(liveness, node))
-                .toList();
-        return descriptor.replicas().size() < needed(descriptor, nodes);
-    }
-
-    /** A node whose machine was wiped is live by its record for some seconds more. */
-    private boolean isThere(LivenessView liveness, NodeId node) {
-        return state(liveness, node) == NodeState.LIVE
-                && (node.equals(setup.self()) || setup.isConnected(node));
-    }
-
-    /** Whether nodes have left a range an even number of voters, of which it needs one less. */
-    private boolean hasSurplus(RangeDescriptor descriptor, LivenessView liveness) {
-        List<NodeId> staying = liveness.active();
-        return isEven(descriptor)
-                && descriptor.replicas().size()
-                        > Math.max(RangeDescriptor.VOTERS_MIN, needed(descriptor, staying))
-                && descriptor.replicas().stream()
-                        .allMatch(replica -> staying.contains(replica.node()));
-    }
-
-    /**
-     * Another voter than this one: one that is not there, then the one that has the most in common
-     * with the others' places, then the fullest, then the lowest id.
-     */
-    private Optional<NodeId> leastNeeded(
-            RangeDescriptor descriptor, LivenessView liveness, TreeMap<NodeId, Integer> counts) {
-        return descriptor.replicas().stream()
-                .map(ReplicaDescriptor::node)
-                .filter(node -> !node.equals(setup.self()))
-                .sorted()
-                .max(Comparator.<NodeId, Boolean>comparing(node -> !isThere(liveness, node))
-                        .thenComparingLong(node ->
-                                place(node).tiersSharedWith(places(descriptor, Optional.of(node))))
-                        .thenComparingInt(node -> counts.getOrDefault(node, 0)));
-    }
-
-    private List<Locality> places(RangeDescriptor descriptor, Optional<NodeId> without) {
-        return descriptor.replicas().stream()
-                .map(ReplicaDescriptor::node)
-                .filter(node -> !without.equals(Optional.of(node)))
-                .map(this::place)
-                .toList();
-    }
-
-    /** The living nodes that have no replica of a range, by id. */
-    private List<NodeId> free(RangeDescriptor descriptor, LivenessView liveness) {
-        return liveness.records().keySet().stream()
-                .filter(node -> !descriptor.isOn(node) && state(liveness, node) == NodeState.LIVE)
-                .toList();
-    }
-
-    /** The nodes of a range that are dead or leave; those that still vote come last. */
-    private List<NodeId> toReplace(RangeDescriptor descriptor, LivenessView liveness) {
-        List<NodeId> nodes = new ArrayList<>();
-        for (ReplicaDescriptor replica : descriptor.replicas()) {
-            NodeState state = state(liveness, replica.node());
-            if (state == NodeState.DEAD
-                    || state == NodeState.DECOMMISSIONING
-                    || state == NodeState.DECOMMISSIONED) {
-                nodes.add(replica.node());
-            }
-        }
-        nodes.sort(Comparator.comparing(node -> isLive(liveness, node)));
-        return nodes;
-    }
-
-    private boolean isLive(LivenessView liveness, NodeId node) {
-        return liveness.isLive(node, setup.views().clock().peek());
-    }
-
-    /**
-     * Whether a range goes on without the replica of a node that leaves, as no other could ever
-     * take it, or the others are as many as it needs with the nodes that stay. Those that stay need
-     * a quorum that is live. Source: CockroachDB {@code GetNeededVoters}.
-     */
-    private boolean isSpared(RangeDescriptor descriptor, NodeId leaving, LivenessView liveness) {
-        List<NodeId> staying = liveness.active();
-        List<NodeId> others = descriptor.replicas().stream()
-                .map(ReplicaDescriptor::node)
-                .filter(node -> !node.equals(leaving))
-                .toList();
-        long live = others.stream().filter(node -> isLive(liveness, node)).count();
-        int neededMax = SpanConfigs.mostVoters(staying.size());
-        return !staying.contains(leaving)
-                && (others.containsAll(staying) || others.size() >= neededMax)
-                && staying.size() >= RangeDescriptor.VOTERS_MIN
-                && 2 * live > others.size();
-    }
-
-    private NodeState state(LivenessView liveness, NodeId node) {
-        Timestamp now = setup.views().clock().peek();
-        return liveness.state(node, now, setup.views().settings());
-    }
-
-    /**
-     * A living node without a replica: where it has the least in common with the others' places,
-     * then one that this node has a connection with, then the one that was tried least, then the
-     * emptiest, then the lowest id.
-     */
-    private Optional<NodeId> target(
-            RangeDescriptor descriptor,
-            Optional<NodeId> leaving,
-            LivenessView liveness,
-            TreeMap<NodeId, Integer> counts) {
-        List<Locality> taken = places(descriptor, leaving);
-        List<NodeId> failed = tried.getOrDefault(descriptor.id(), List.of());
-        Optional<NodeId> best = Optional.empty();
-        long bestScore = Long.MAX_VALUE;
-        for (NodeId node : free(descriptor, liveness)) {
-            long score = (place(node).tiersSharedWith(taken) << 48)
-                    + (setup.isConnected(node) ? 0 : 1L << 47)
-                    + ((long) Collections.frequency(failed, node) << 24)
-                    + counts.getOrDefault(node, 0);
-            if (score < bestScore) {
-                best = Optional.of(node);
-                bestScore = score;
-            }
-        }
-        return best;
-    }
-
-    private Locality place(NodeId node) {
-        return setup.cluster().nodes().locality(node);
+        replicas.byRange()
+                .get(range)
+                .ref()
+                .tell(new Replica.ChangeReplicas(change.add(), change.remove()));
     }
 }

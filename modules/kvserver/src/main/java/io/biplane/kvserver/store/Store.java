@@ -131,6 +131,12 @@ public final class Store extends AbstractBehavior<Store.Command> {
         INSTANCE
     }
 
+    /** The node has read the span configs for the first time, or they have changed. */
+    @TraceName("store.span-configs-changed")
+    private enum SpanConfigsChanged implements Command {
+        INSTANCE
+    }
+
     /** A node has begun to leave the cluster. */
     @TraceName("store.node-leaves")
     private enum NodeLeaves implements Command {
@@ -146,7 +152,8 @@ public final class Store extends AbstractBehavior<Store.Command> {
     private final PeerExpiry peers;
     private final Addressing addressing;
     private final ReplicateQueue replicateQueue;
-    private final LeaseQueue leaseQueue;
+    private final StoreRebalancer rebalancer;
+    private final Relocations relocations;
     private final Drain drain;
     private final Splits splits;
     /** All that falls due by time, in the order in which what is due at one instant is run. */
@@ -174,11 +181,14 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 setup, context.messageAdapter(BatchAnswer.class, RecordAnswered::new));
         this.deadlines = new Deadlines(range -> replicas.tell(range, Replica.Tick.INSTANCE));
         this.peers = new PeerExpiry(setup, replicas);
-        this.replicateQueue = new ReplicateQueue(setup, replicas);
-        this.leaseQueue = new LeaseQueue(setup, replicas);
+        Allocation allocation = new Allocation(setup);
+        this.replicateQueue = new ReplicateQueue(setup, replicas, allocation);
+        this.rebalancer = new StoreRebalancer(setup, replicas, allocation, replicateQueue);
+        this.relocations = new Relocations(setup, replicas, allocation, replicateQueue);
         this.drain = new Drain(setup, replicas);
         this.splits = new Splits(context, setup, replicas, transport, addressing);
-        this.queues = List.of(deadlines, peers, replicateQueue, leaseQueue, drain, addressing);
+        this.queues = List.of(
+                deadlines, peers, replicateQueue, rebalancer, relocations, drain, addressing);
     }
 
     private ActorRef<SnapshotTransfers.Command> snapshots(ActorContext<Command> context) {
@@ -223,10 +233,11 @@ public final class Store extends AbstractBehavior<Store.Command> {
         setup.views()
                 .settings()
                 .onChange(LeaseCore.EXPIRATION_ONLY, only -> self.tell(LeaseKindsChanged.INSTANCE));
+        setup.views().spanConfigs().onChange(configs -> self.tell(SpanConfigsChanged.INSTANCE));
         replicateQueue.begin(now());
-        leaseQueue.begin(now());
         if (Bootstrap.isDone(setup.engine())) {
             replicas.startAll();
+            rebalancer.begin(now());
             setAlarm();
         } else {
             isBootstrapping = true;
@@ -281,6 +292,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 .onMessage(PeersChanged.class, this::onPeersChanged)
                 .onMessageEquals(LeaseKindsChanged.INSTANCE, this::onLeaseKindsChanged)
                 .onMessageEquals(NodeLeaves.INSTANCE, this::onNodeLeaves)
+                .onMessageEquals(SpanConfigsChanged.INSTANCE, this::onSpanConfigsChanged)
                 .onMessage(Bootstrapped.class, this::onBootstrapped)
                 .onMessage(SplitSynced.class, this::onSplitSynced)
                 .onMessage(RecordAnswered.class, this::onRecordAnswered)
@@ -303,6 +315,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
         }
         isBootstrapping = false;
         replicas.startPlanned();
+        rebalancer.begin(now());
         setAlarm();
         return this;
     }
@@ -352,9 +365,14 @@ public final class Store extends AbstractBehavior<Store.Command> {
             splits.onSettled(gone.range());
             replicas.onGone(gone.range(), gone.nextReplicaId());
             replicateQueue.onEnded(gone.range(), true, now());
+            relocations.onEnded(gone.range());
             setAlarm();
         } else if (notice instanceof ReplicaNotice.ReplicasChanged ended) {
             replicateQueue.onEnded(ended.range(), ended.isDone(), now());
+            relocations.onEnded(ended.range());
+            setAlarm();
+        } else if (notice instanceof ReplicaNotice.RelocationAdmitted admitted) {
+            relocations.add(admitted.range(), admitted.execute(), now());
             setAlarm();
         } else if (notice instanceof ReplicaNotice.TransferRefused refused) {
             // Who asked looks again at who has it, and may ask again; others want to know why.
@@ -379,6 +397,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
         replicas.onStatus(status);
         if (status.holdsLease() && status.descriptor().isPresent()) {
             addressing.update(status.descriptor().get());
+            SplitQueue.offer(getContext(), setup, status.descriptor().get());
         } else {
             addressing.release(status.range());
         }
@@ -459,6 +478,18 @@ public final class Store extends AbstractBehavior<Store.Command> {
 
     private Behavior<Command> onLeaseKindsChanged() {
         replicas.all().forEach(hosted -> hosted.ref().tell(Replica.LookAgain.INSTANCE));
+        return this;
+    }
+
+    private Behavior<Command> onSpanConfigsChanged() {
+        for (Hosted hosted : replicas.all()) {
+            if (hosted.holdsLease()) {
+                hosted.descriptor()
+                        .ifPresent(range -> SplitQueue.offer(getContext(), setup, range));
+            }
+        }
+        replicateQueue.onConfigsChanged(now());
+        setAlarm();
         return this;
     }
 

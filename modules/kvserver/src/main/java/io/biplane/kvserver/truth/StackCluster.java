@@ -16,12 +16,12 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
-import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.node.KvNode;
 import io.biplane.kvserver.node.KvNodeConfig;
 import io.biplane.kvserver.node.KvServerWire;
 import io.biplane.kvserver.replica.PlantedKvBug;
 import io.biplane.kvserver.replica.ReplicaSettings;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.raft.config.PlantedBug;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.storage.engine.HeapEngine;
@@ -93,7 +93,7 @@ final class StackCluster implements AutoCloseable {
         settings = new ReplicaSettings(
                 KvConfig.defaults(),
                 KvCostModel.FREE,
-                SpanConfigs.of(plan),
+                plan.placement(),
                 raft -> raft.with(setting.bug()),
                 PlantedKvBug.NONE);
         RangeDescriptor range = plan.rangeOf(watched);
@@ -120,7 +120,9 @@ final class StackCluster implements AutoCloseable {
 
     private static Behavior<Void> guardian(KvNodeConfig config, HostServices services) {
         return Behaviors.setup(context -> {
-            KvNode.spawn(context, config, services);
+            SpanConfigs configs =
+                    config.cluster().plan().spanConfigs(config.settings().defaultSpanConfig());
+            KvNode.spawn(context, config, services).views().spanConfigs().set(Optional.of(configs));
             return Behaviors.empty();
         });
     }

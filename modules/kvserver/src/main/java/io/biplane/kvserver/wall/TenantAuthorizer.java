@@ -1,5 +1,6 @@
 package io.biplane.kvserver.wall;
 
+import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Span;
@@ -7,11 +8,14 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.MetaKeys;
+import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.AdminOperation;
 import io.biplane.kv.server.Capability;
 import io.biplane.kv.server.TenantAccess;
 import io.biplane.kv.server.TenantDirectory;
+import io.biplane.settings.zone.SpanConfig;
+import io.biplane.settings.zone.ZoneConfig;
 
 import java.util.Optional;
 
@@ -19,7 +23,8 @@ import java.util.Optional;
  * Decides whether a batch may pass the wall. Pure: the directory is passed in.
  *
  * <p>The system virtual cluster may do everything. Any other may touch only keys of its own span
- * while its service runs, and may read the addressing records of its own ranges.
+ * while its service runs, may read the addressing records of its own ranges, and may read and write
+ * the span configs of its own keys.
  */
 public final class TenantAuthorizer {
     private TenantAuthorizer() {}
@@ -36,6 +41,9 @@ public final class TenantAuthorizer {
         }
         Span own = TenantKeys.span(tenant);
         for (KvRequest request : batch.requests()) {
+            if (isOwnSpanConfig(own, request)) {
+                continue;
+            }
             Span span = request.span();
             if (!own.contains(span) && !isOwnAddressing(tenant, request, span)) {
                 return Optional.of("requested key span "
@@ -55,6 +63,15 @@ public final class TenantAuthorizer {
         }
         if (request instanceof KvRequest.Unsplit) {
             return AdminOperation.ADMIN_UNSPLIT;
+        }
+        if (request instanceof KvRequest.RelocateReplica) {
+            return AdminOperation.ADMIN_RELOCATE_RANGE;
+        }
+        if (request instanceof KvRequest.RelocateLease) {
+            return AdminOperation.ADMIN_TRANSFER_LEASE;
+        }
+        if (request instanceof KvRequest.Scatter) {
+            return AdminOperation.ADMIN_SCATTER;
         }
         throw InvariantViolation.noCase(request);
     }
@@ -94,5 +111,33 @@ public final class TenantAuthorizer {
     private static boolean isOwnAddressing(TenantId tenant, KvRequest request, Span span) {
         return (request instanceof KvRequest.Get || request instanceof KvRequest.Scan)
                 && MetaKeys.records(tenant).contains(span);
+    }
+
+    /** Every node decodes these records, so only valid ones may be written. */
+    private static boolean isOwnSpanConfig(Span own, KvRequest request) {
+        if (request instanceof KvRequest.Scan scan
+                && scan.span().equals(MetaKeys.SPAN_CONFIG_LOOKUP)) {
+            return scan.maxRows() == 1 && !scan.reverse();
+        }
+        Span span = request.span();
+        if (!SpanConfigKeys.ALL.contains(span) || !SpanConfigKeys.records(own).contains(span)) {
+            return false;
+        }
+        return request instanceof KvRequest.Put put
+                ? isValidZone(put.value())
+                : request instanceof KvRequest.Scan
+                        || request instanceof KvRequest.Refresh
+                        || request instanceof KvRequest.Delete;
+    }
+
+    private static boolean isValidZone(byte[] record) {
+        try {
+            return SpanConfig.of(Integer.MAX_VALUE, 1)
+                    .with(ZoneConfig.read(record))
+                    .problem()
+                    .isEmpty();
+        } catch (CorruptDataException malformed) {
+            return false;
+        }
     }
 }

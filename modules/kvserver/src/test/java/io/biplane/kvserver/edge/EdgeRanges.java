@@ -31,6 +31,7 @@ import io.biplane.testkit.FakeDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -86,7 +87,9 @@ final class EdgeRanges {
                         id,
                         kept::commitRecordNanos,
                         new GarbageCollection(
-                                kept.gcTtlNanos(), KvConfig.defaults().maxOffsetNanos()),
+                                () -> OptionalLong.of(kept.gcTtlNanos()),
+                                () -> Timestamp.ZERO,
+                                KvConfig.defaults().maxOffsetNanos()),
                         at -> Optional.empty()));
     }
 

@@ -21,6 +21,7 @@ import io.biplane.testkit.FakeDisk;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.StringJoiner;
 
 /** One range on a heap engine, whose effects are applied at once. */
@@ -35,7 +36,7 @@ final class EvaluatorFixture {
             engine,
             RANGE.id(),
             () -> KEEP_NANOS,
-            new GarbageCollection(TTL_NANOS, 0),
+            new GarbageCollection(() -> OptionalLong.of(TTL_NANOS), () -> Timestamp.ZERO, 0),
             at -> java.util.Optional.empty());
     private long wallNanos = 1_000_000_000L;
     private final HybridClock clock = new HybridClock(() -> wallNanos, Long.MAX_VALUE);

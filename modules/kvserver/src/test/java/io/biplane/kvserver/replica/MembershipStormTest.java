@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
@@ -126,7 +127,7 @@ class MembershipStormTest {
                 .version(random.chance(0.5) && trouble != Trouble.PAIRS ? 24 : 25, 2);
         KvCluster.Spec spec =
                 random.chance(0.5) ? plain.config(KvCluster::shortLogs) : plain.quickRepairs();
-        try (KvCluster cluster = KvCluster.ready(spec)) {
+        try (KvCluster cluster = KvCluster.ready(spec).configure(Map.of())) {
             Counters counters = new Counters(cluster, pauseNanos);
             for (int range = 0; range < RANGES; range++) {
                 counters.add(key(range), 1 + range, NODES);

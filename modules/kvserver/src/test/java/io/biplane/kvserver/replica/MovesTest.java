@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -141,7 +142,7 @@ class MovesTest {
     @Test
     void when_aNodeIsDeadForLong_then_itsReplicasAreReplaced() {
         KvCluster.Spec spec = KvCluster.Spec.of(5).ranges(6).quickRepairs();
-        try (KvCluster cluster = KvCluster.ready(spec)) {
+        try (KvCluster cluster = KvCluster.ready(spec).configure(Map.of())) {
             Counters counters = new Counters(cluster);
             counters.add(KEY, 1, 2);
             cluster.run(SECONDS);
@@ -177,7 +178,7 @@ class MovesTest {
         ClusterVersion active = ClusterVersion.parse(version);
         KvCluster.Spec spec =
                 KvCluster.Spec.of(5).version(active.year(), active.release()).quickRepairs();
-        try (KvCluster cluster = KvCluster.ready(spec)) {
+        try (KvCluster cluster = KvCluster.ready(spec).configure(Map.of())) {
             Counters counters = new Counters(cluster);
             Counters.Client client = counters.add(KEY, 1, 5);
             RangeId range = cluster.rangeOf(KEY);

@@ -22,7 +22,6 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
-import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.command.AppliedState;
 import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.kvserver.gossip.StoreCapacities;
@@ -30,6 +29,7 @@ import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.Promises;
 import io.biplane.kvserver.liveness.SupportView;
 import io.biplane.kvserver.log.LogContents;
+import io.biplane.kvserver.spanconfig.PlacementDefaults;
 import io.biplane.raft.HardState;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.core.RaftCore;
@@ -136,6 +136,7 @@ class PromiseAfterRestartTest {
                 new NodeView<>(LivenessView.EMPTY),
                 support,
                 new StoreCapacities(),
+                new NodeView<>(Optional.empty()),
                 new LiveSettings(SettingsSnapshot.EMPTY),
                 RecordFormat.FIXED);
         return new ReplicaContext(
@@ -146,7 +147,8 @@ class PromiseAfterRestartTest {
                         engine,
                         new StoreSpans(),
                         views,
-                        ReplicaSettings.of(config, KvCostModel.defaults(), SpanConfigs.NONE),
+                        ReplicaSettings.of(
+                                config, KvCostModel.defaults(), PlacementDefaults.STANDARD),
                         new ReplicaNode.Ports(
                                 nobody.narrow(),
                                 nobody.narrow(),

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Four hours after a row was overwritten its old versions are gone, and who would read them is
@@ -39,7 +40,8 @@ class GarbageCollectionTest {
     }
 
     private static void onlyTheNewestIsKept(int nodes) {
-        try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(nodes).ranges(1))) {
+        try (KvCluster cluster =
+                KvCluster.ready(KvCluster.Spec.of(nodes).ranges(1)).configure(Map.of())) {
             Key key = KvCluster.key(0, 1);
             for (int i = 0; i < VERSIONS; i++) {
                 assertThat(cluster.put(1, key, "x".repeat(BYTES)))

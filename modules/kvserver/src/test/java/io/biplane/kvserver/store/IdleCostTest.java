@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.Map;
+
 /**
  * A group that sleeps costs nothing: what an idle cluster does depends on its nodes, not on its
  * ranges.
@@ -19,7 +21,7 @@ class IdleCostTest {
     private static long idleEvents(int tableRanges, int release) {
         KvCluster.Spec spec = KvCluster.Spec.of(5).ranges(tableRanges).version(25, release);
         try (KvCluster cluster = new KvCluster(spec)) {
-            cluster.bootAll().run(200 * SECONDS); // until leases are spread
+            cluster.configure(Map.of()).bootAll().run(200 * SECONDS); // until leases are spread
             long before = cluster.sim.eventCount();
             cluster.run(60 * SECONDS);
             return cluster.sim.eventCount() - before;

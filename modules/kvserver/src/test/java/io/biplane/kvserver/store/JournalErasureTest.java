@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.Map;
 import java.util.Optional;
 
 /** A replica that leaves gives all its room back: rows, journal and journal snapshots. */
@@ -90,8 +91,9 @@ class JournalErasureTest {
     /** It never campaigns, so it does not forget its leader, as a voter that is left alone does. */
     @Test
     void when_aLearnerIsTakenBackUnheard_then_itAsksAndGoes() {
-        try (KvCluster cluster =
-                KvCluster.ready(KvCluster.Spec.of(4).ranges(1).version(24, 1).quickRepairs())) {
+        try (KvCluster cluster = KvCluster.ready(
+                        KvCluster.Spec.of(4).ranges(1).version(24, 1).quickRepairs())
+                .configure(Map.of())) {
             int node = stranger(cluster);
             int holder = cluster.leaseholder(KEY).orElseThrow();
             RangeId range = cluster.rangeOf(KEY);

@@ -2,6 +2,7 @@ package io.biplane.kvserver.wall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -11,12 +12,15 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.MetaKeys;
+import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.AdminOperation;
 import io.biplane.kv.server.Capability;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.kv.server.TenantAccess;
 import io.biplane.kv.server.TenantDirectory;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.settings.zone.ZoneField;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 class TenantAuthorizerTest {
     private static final TenantId THREE = new TenantId(3);
@@ -90,15 +95,21 @@ class TenantAuthorizerTest {
     }
 
     private static List<KvRequest> adminRequestsAt(Key key) {
-        return List.of(new KvRequest.Split(key, Timestamp.MAX), new KvRequest.Unsplit(key));
+        return List.of(
+                new KvRequest.Split(key, Timestamp.MAX),
+                new KvRequest.Unsplit(key),
+                new KvRequest.RelocateReplica(key, new NodeId(1), new NodeId(2)),
+                new KvRequest.RelocateLease(key, new NodeId(2)),
+                new KvRequest.Scatter(key));
     }
 
     @Test
     void an_admin_request_needs_a_key_of_the_tenant_and_its_capability() {
         Key inside = TenantKeys.table(THREE, 104);
         assertThat(adminRequestsAt(inside))
-                .hasOnlyElementsOfTypes(KvRequest.Admin.class.getPermittedSubclasses())
-                .hasSameSizeAs(KvRequest.Admin.class.getPermittedSubclasses());
+                .<Class<?>>map(KvRequest::getClass)
+                .containsExactlyInAnyOrderElementsOf(
+                        recordsOf(KvRequest.Admin.class).toList());
         for (KvRequest request : adminRequestsAt(TenantKeys.table(new TenantId(4), 104))) {
             assertThat(TenantAuthorizer.refusal(batch(THREE, request), SERVED).orElseThrow())
                     .contains("not fully contained");
@@ -110,6 +121,17 @@ class TenantAuthorizerTest {
         assertThat(TenantAuthorizer.refusal(batch(THREE, new KvRequest.Unsplit(inside)), external)
                         .orElseThrow())
                 .contains("can_admin_unsplit");
+        assertThat(TenantAuthorizer.refusal(
+                                batch(THREE, new KvRequest.RelocateLease(inside, new NodeId(2))),
+                                external)
+                        .orElseThrow())
+                .contains("can_admin_relocate_range");
+    }
+
+    private static Stream<Class<?>> recordsOf(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(TenantAuthorizerTest::recordsOf)
+                : Stream.of(type);
     }
 
     @Test
@@ -182,5 +204,34 @@ class TenantAuthorizerTest {
         assertThat(TenantAuthorizer.refusal(THREE, AdminOperation.ADMIN_UNSPLIT, SERVED))
                 .contains("client tenant does not have capability \"can_admin_unsplit\""
                         + " (*kvpb.AdminUnsplitRequest)");
+    }
+
+    @Test
+    void a_tenant_writes_only_valid_span_configs_and_only_for_its_own_keys() {
+        byte[] valid = ZoneConfig.EMPTY.with(ZoneField.NUM_REPLICAS, "5").bytes();
+        Span own = TenantKeys.span(THREE);
+        Key first = SpanConfigKeys.record(own.start());
+        assertThat(List.of(
+                        new KvRequest.Put(first, valid),
+                        new KvRequest.Delete(first),
+                        new KvRequest.Scan(SpanConfigKeys.records(own), 10, false),
+                        new KvRequest.Scan(MetaKeys.SPAN_CONFIG_LOOKUP, 1, false)))
+                .allMatch(request ->
+                        TenantAuthorizer.refusal(batch(THREE, request), SERVED).isEmpty());
+        assertThat(List.of(
+                        new KvRequest.Put(SpanConfigKeys.record(own.end()), valid),
+                        new KvRequest.Delete(SpanConfigKeys.record(Key.MIN)),
+                        new KvRequest.Put(first, new byte[] {1, 9}),
+                        new KvRequest.Put(
+                                first,
+                                ZoneConfig.EMPTY
+                                        .with(ZoneField.NUM_REPLICAS, "0")
+                                        .bytes()),
+                        new KvRequest.Scatter(first),
+                        new KvRequest.Scan(SpanConfigKeys.ALL, 10, false),
+                        new KvRequest.Scan(MetaKeys.SPAN_CONFIG_LOOKUP, 2, false),
+                        new KvRequest.Scan(MetaKeys.SPAN_CONFIG_LOOKUP, 1, true)))
+                .allMatch(request ->
+                        TenantAuthorizer.refusal(batch(THREE, request), SERVED).isPresent());
     }
 }

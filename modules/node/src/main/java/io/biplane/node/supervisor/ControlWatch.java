@@ -13,6 +13,7 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -36,6 +37,7 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
     private final TimerScheduler<Command> timers;
     private final KvPort kv;
     private final ActorRef<ControlState> listener;
+    private final SpanConfigPoll spanConfigs;
     private final List<Refresh> waiting = new ArrayList<>();
     /** Whether a read of the system's rows is under way; there is one at a time. */
     private boolean isReading;
@@ -63,8 +65,10 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             KvPort.Setup setup,
-            ActorRef<ControlState> listener) {
+            ActorRef<ControlState> listener,
+            SpanConfigPoll spanConfigs) {
         super(context);
+        this.spanConfigs = spanConfigs;
         this.timers = timers;
         this.listener = listener;
         this.kv = new KvPort(setup, context.messageAdapter(BatchAnswer.class, Answered::new));
@@ -75,9 +79,10 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
     }
 
     /** @param listener told what each read found */
-    static Behavior<Command> create(KvPort.Setup setup, ActorRef<ControlState> listener) {
+    static Behavior<Command> create(
+            KvPort.Setup setup, ActorRef<ControlState> listener, SpanConfigPoll spanConfigs) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            ControlWatch watch = new ControlWatch(context, timers, setup, listener);
+            ControlWatch watch = new ControlWatch(context, timers, setup, listener, spanConfigs);
             watch.read();
             return watch;
         }));
@@ -96,17 +101,25 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
         isReading = true;
         List<Refresh> served = new ArrayList<>(waiting);
         waiting.clear();
-        kv.send(ControlRows.systemRequests()).then(reply -> onRead(reply, served));
+        List<KvRequest> requests = new ArrayList<>(ControlRows.systemRequests());
+        requests.add(spanConfigs.request());
+        kv.send(requests).then(reply -> onRead(reply, served));
     }
 
     private void onRead(BatchReply reply, List<Refresh> served) {
         isReading = false;
         if (reply instanceof BatchReply.Ok ok) {
             listener.tell(ControlRows.system(ok.responses()));
+            spanConfigs.onRead(ok.responses().get(ok.responses().size() - 1), ok.at());
             served.forEach(refresh -> refresh.replyTo().tell(new Refreshed(refresh.id())));
             if (!waiting.isEmpty()) {
                 read();
             }
+        } else if (reply instanceof BatchReply.RefreshFailed
+                || reply instanceof BatchReply.BeforeGcThreshold) {
+            waiting.addAll(served);
+            spanConfigs.invalidate();
+            read();
         } else {
             waiting.addAll(served);
             timers.startSingleTimer(Timer.RETRY, RETRY_DELAY);

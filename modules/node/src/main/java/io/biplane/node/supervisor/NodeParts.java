@@ -99,7 +99,10 @@ final class NodeParts {
                 ControlWatch.create(
                         systemPort(),
                         context.messageAdapter(
-                                ControlState.class, SystemClusterSupervisor.ControlRead::new)),
+                                ControlState.class, SystemClusterSupervisor.ControlRead::new),
+                        new SpanConfigPoll(
+                                boot.kv().settings().defaultSpanConfig(),
+                                kv.views().spanConfigs())),
                 "control-watch");
         ActorRef<ControlPlaneCoordinator.Command> coordinator = context.spawn(
                 ControlPlaneCoordinator.create(coordinatorSetup(watch)), "control-coordinator");

@@ -3,8 +3,9 @@ package io.biplane.runner.budget;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
-import io.biplane.kvserver.bootstrap.SpanConfigs;
+import io.biplane.kvserver.allocator.Allocator;
 import io.biplane.kvserver.change.NodeState;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
@@ -129,7 +130,7 @@ public final class BudgetGuard {
 
     /** Nobody knows yet which nodes the quorum of such a range will need. */
     private Optional<String> growing(Set<String> unavailable, SimCluster cluster) {
-        SpanConfigs spans = SpanConfigs.of(cluster.plan());
+        SpanConfigs spans = cluster.spanConfigs();
         int nodes = (int) others(unavailable, cluster).stream()
                 .filter(node -> Availability.shown(cluster, node) != NodeState.DECOMMISSIONING)
                 .count();
@@ -137,7 +138,7 @@ public final class BudgetGuard {
                 .filter(range -> range.replicas().stream()
                                 .filter(ReplicaDescriptor::isVoter)
                                 .count()
-                        < spans.neededVoters(range, nodes))
+                        < Allocator.neededVoters(spans.of(range).numReplicas(), nodes))
                 .findFirst()
                 .map(range -> rangeNames.apply(cluster.fullName(range.id().toString()))
                         + " is about to get more replicas");

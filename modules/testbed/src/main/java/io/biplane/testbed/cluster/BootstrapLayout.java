@@ -16,7 +16,6 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.bootstrap.RangeSeed;
-import io.biplane.kvserver.bootstrap.SpanConfigs;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.join.JoinServer;
 import io.biplane.node.supervisor.NodeBoot;
@@ -281,7 +280,7 @@ final class BootstrapLayout {
                         ReplicaSettings.of(
                                 config.storage().kv(),
                                 KvCostModel.defaults(),
-                                SpanConfigs.of(cluster.plan())),
+                                cluster.plan().placement()),
                         cluster.invariants(),
                         config.storage().loading()));
     }

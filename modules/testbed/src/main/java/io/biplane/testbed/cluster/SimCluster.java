@@ -22,9 +22,11 @@ import io.biplane.kvserver.invariant.RunningClocks;
 import io.biplane.kvserver.invariant.SimulationInvariants;
 import io.biplane.kvserver.liveness.Membership;
 import io.biplane.kvserver.liveness.StoreLiveness;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.node.change.NodeChange;
 import io.biplane.node.supervisor.NodeBoot;
 import io.biplane.node.supervisor.SystemClusterSupervisor;
+import io.biplane.settings.zone.SpanConfig;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.storage.journal.PersistencePlugins;
 import io.biplane.testbed.invariant.TenantIsolation;
@@ -259,6 +261,15 @@ public final class SimCluster {
     /** The ranges the cluster began with. */
     public BootstrapPlan plan() {
         return plan;
+    }
+
+    /** The span configs that a node has read last, or those of the plan. */
+    public SpanConfigs spanConfigs() {
+        return invariants
+                .spanConfigs()
+                .orElseGet(() -> plan.spanConfigs(SpanConfig.of(
+                        config.storage().replicationFactor(),
+                        config.storage().kv().replication().gcTtlNanos())));
     }
 
     /** All nodes by number; a machine on which no process was started yet is none. */

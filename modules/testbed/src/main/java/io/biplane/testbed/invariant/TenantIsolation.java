@@ -2,6 +2,7 @@ package io.biplane.testbed.invariant;
 
 import akka.actor.typed.internal.AdaptMessage;
 
+import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
@@ -14,6 +15,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.sqlserver.change.SqlServerChange;
@@ -46,13 +48,16 @@ public final class TenantIsolation {
     private long checkCount;
 
     /** What a virtual cluster may use; kept, because each row of each answer is held against it. */
-    private record Keys(Span own, Span metaRecords) {
+    private record Keys(Span own, Span metaRecords, Span spanConfigs) {
         static Keys of(TenantId tenant) {
-            return new Keys(TenantSpans.keyspace(tenant), TenantSpans.addressing(tenant));
+            return new Keys(
+                    TenantSpans.keyspace(tenant),
+                    TenantSpans.addressing(tenant),
+                    TenantSpans.spanConfigs(tenant));
         }
 
         boolean contain(Key key) {
-            return own.contains(key) || metaRecords.contains(key);
+            return own.contains(key) || metaRecords.contains(key) || spanConfigs.contains(key);
         }
 
         boolean contain(Span span) {
@@ -182,12 +187,26 @@ public final class TenantIsolation {
         for (KvRequest request : batch.requests()) {
             // Where its ranges are it may only read.
             if (!allowed.own().contains(request.span())
+                    && !allowed.spanConfigs().contains(request.span())
+                    && !isSpanConfigLookup(request)
                     && !(request.isRead() && allowed.contain(request.span()))) {
                 throw new InvariantViolation(batch.tenant() + " reached " + delivery.actor()
                         + " on " + delivery.host() + " for " + KeyPrinter.print(request.span())
                         + " with " + request.getClass().getSimpleName());
             }
         }
+    }
+
+    private static boolean isSpanConfigLookup(KvRequest request) {
+        return request.equals(new KvRequest.Scan(TenantSpans.spanConfigLookup(), 1, false));
+    }
+
+    /** Whether a row is the addressing record of the range with the tenant's span configs. */
+    private static boolean addressesSpanConfigs(Keys allowed, KvResponse.Row row) {
+        return TenantSpans.spanConfigLookup().contains(row.key())
+                && RangeCodec.descriptor(row.value(), RecordFormat.NEWEST)
+                        .span()
+                        .contains(allowed.spanConfigs());
     }
 
     /** No actor of a virtual cluster may be told another's keys. */
@@ -211,7 +230,7 @@ public final class TenantIsolation {
             TraceEvent.Delivery delivery) {
         for (int i = 0; i < rows.size(); i++) {
             Key key = rows.get(i).key();
-            if (!allowed.contain(key)) {
+            if (!allowed.contain(key) && !addressesSpanConfigs(allowed, rows.get(i))) {
                 throw new InvariantViolation(delivery.actor() + " of " + tenant + " was told of "
                         + KeyPrinter.print(key));
             }

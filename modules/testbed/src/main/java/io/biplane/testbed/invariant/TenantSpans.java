@@ -20,6 +20,9 @@ public final class TenantSpans {
 
     private static final int SMALL_MAX = 109;
 
+    private static final Key SPAN_CONFIGS =
+            Key.wrap(new byte[] {(byte) (ZERO + 47), (byte) (ZERO + 1)});
+
     private TenantSpans() {}
 
     /** The keys a virtual cluster may use: up to the next one's first. */
@@ -35,6 +38,19 @@ public final class TenantSpans {
     public static Span addressing(TenantId tenant) {
         Span keys = keyspace(tenant);
         return new Span(record(keys.start()).next(), record(keys.end()).next());
+    }
+
+    /** The span config records of its keys: system table 47, index 1, then the first key. */
+    static Span spanConfigs(TenantId tenant) {
+        Span keys = keyspace(tenant);
+        return new Span(
+                SPAN_CONFIGS.append(keys.start().bytes()),
+                SPAN_CONFIGS.append(keys.end().bytes()));
+    }
+
+    /** The addressing records from that of the range with the span configs on. */
+    static Span spanConfigLookup() {
+        return new Span(record(SPAN_CONFIGS.next()), record(Key.MAX).next());
     }
 
     /** Whose a key is; what lies with no application virtual cluster is the system's. */

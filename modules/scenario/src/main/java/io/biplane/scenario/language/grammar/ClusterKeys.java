@@ -72,7 +72,7 @@ public final class ClusterKeys {
     public static final SectionShape PINNED = SectionShape.withShorthand(
             "replicas",
             "Where the replicas of a table's ranges, or of one range, are when the scenario begins. "
-                    + "Nothing keeps them there: leases and replicas move as those of others do.",
+                    + "Rebalancing leaves them and their halves alone; failures, drains and zones move them as they move others.",
             PINNED_NODES,
             PINNED_LEASE);
 

@@ -1,0 +1,109 @@
+package io.biplane.kvserver.store;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.actor.ReceiveByClass;
+import io.biplane.kernel.trace.TraceName;
+import io.biplane.kv.api.BatchAnswer;
+import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.route.KvClient;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Splits ranges where the span config changes. A child of the store, started when a range whose
+ * lease is here first has such a border.
+ */
+@NullMarked
+final class SplitQueue extends AbstractBehavior<SplitQueue.Command> {
+    private static final String NAME = "split-queue";
+
+    /** Our choice; the client has tried for its whole patience when it reports a failure. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    sealed interface Command {}
+
+    @TraceName("split-queue.split")
+    private record Split(Key key) implements Command {}
+
+    @TraceName("split-queue.answered")
+    private record Answered(BatchAnswer answer) implements Command {}
+
+    private final StoreSetup setup;
+    private final TimerScheduler<Command> timers;
+    private final ActorRef<BatchAnswer> answers;
+
+    /** The keys of the requests without an answer, by request id. */
+    private final TreeMap<Long, Key> sent = new TreeMap<>();
+
+    private long lastRequestId;
+
+    private SplitQueue(
+            ActorContext<Command> context, TimerScheduler<Command> timers, StoreSetup setup) {
+        super(context);
+        this.setup = setup;
+        this.timers = timers;
+        this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
+    }
+
+    /** Has the range split at its first border, if it has one. The right half is offered later. */
+    static void offer(ActorContext<Store.Command> store, StoreSetup setup, RangeDescriptor range) {
+        setup.views()
+                .spanConfigs()
+                .current()
+                .flatMap(configs -> configs.firstBorder(range.span()))
+                .ifPresent(key -> store.getChild(NAME)
+                        .map(ActorRef::<Command>unsafeUpcast)
+                        .orElseGet(() -> store.spawn(create(setup), NAME))
+                        .tell(new Split(key)));
+    }
+
+    private static Behavior<Command> create(StoreSetup setup) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new SplitQueue(context, timers, setup)));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return ReceiveByClass.<Command>builder()
+                .onMessage(Split.class, this::onSplit)
+                .onMessage(Answered.class, this::onAnswered)
+                .build();
+    }
+
+    private Behavior<Command> onSplit(Split split) {
+        Key key = split.key();
+        boolean isWanted = setup.views().spanConfigs().current().orElseThrow().isBorder(key);
+        if (isWanted && !sent.containsValue(key)) {
+            sent.put(++lastRequestId, key);
+            BatchRequest batch =
+                    setup.systemBatch(List.of(new KvRequest.Split(key, Timestamp.ZERO)));
+            setup.ports().client().tell(new KvClient.Send(batch, lastRequestId, answers));
+        }
+        return this;
+    }
+
+    private Behavior<Command> onAnswered(Answered answered) {
+        Key key = Objects.requireNonNull(sent.remove(answered.answer().requestId()));
+        if (!(answered.answer().reply() instanceof BatchReply.Ok)) {
+            timers.startSingleTimer(new Split(key), RETRY_DELAY);
+        }
+        return this;
+    }
+}

@@ -1,0 +1,170 @@
+package io.biplane.kvserver.allocator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
+import io.biplane.kv.address.Locality;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kv.keys.Keyspace;
+import io.biplane.kvserver.change.NodeState;
+import io.biplane.settings.zone.SpanConfig;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.settings.zone.ZoneField;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+
+/** Nodes 1 to 3 are in region a, 4 to 6 in b, 7 to 9 in c, each in a zone of its own. */
+class AllocatorTest {
+    private static StorePool pool(int nodes, List<Integer> dead, IntUnaryOperator replicas) {
+        TreeMap<NodeId, StoreDescriptor> stores = new TreeMap<>();
+        for (int n = 1; n <= nodes; n++) {
+            boolean isLive = !dead.contains(n);
+            stores.put(
+                    new NodeId(n),
+                    new StoreDescriptor(
+                            new NodeId(n),
+                            Locality.of(String.valueOf((char) ('a' + (n - 1) / 3)), "z" + n),
+                            isLive ? NodeState.LIVE : NodeState.DEAD,
+                            isLive,
+                            isLive,
+                            OptionalInt.of(replicas.applyAsInt(n))));
+        }
+        return new StorePool(stores, List.copyOf(stores.keySet()));
+    }
+
+    private static List<Integer> numbers(String text) {
+        return text == null
+                ? List.of()
+                : Arrays.stream(text.split(" ")).map(Integer::valueOf).toList();
+    }
+
+    private static RangeDescriptor on(Collection<Integer> nodes) {
+        List<ReplicaDescriptor> replicas = nodes.stream()
+                .map(n -> new ReplicaDescriptor(new NodeId(n), n, ReplicaDescriptor.Type.VOTER))
+                .toList();
+        return new RangeDescriptor(new RangeId(1), Keyspace.ALL, 1, replicas, 10);
+    }
+
+    private static SpanConfig config(int replicas, String constraints, String preferences) {
+        return SpanConfig.of(replicas, 1)
+                .with(ZoneConfig.EMPTY
+                        .with(ZoneField.CONSTRAINTS, constraints)
+                        .with(ZoneField.LEASE_PREFERENCES, preferences));
+    }
+
+    /** Applies changes until there is none, and fails if they do not end. */
+    private static Set<Integer> settled(
+            String start, Function<RangeDescriptor, Optional<ReplicaChange>> next) {
+        Set<Integer> nodes = new TreeSet<>(numbers(start));
+        for (int step = 0; step < 20; step++) {
+            Optional<ReplicaChange> change = next.apply(on(nodes));
+            if (change.isEmpty()) {
+                return nodes;
+            }
+            change.get()
+                    .add()
+                    .ifPresent(node -> assertThat(nodes.add(node.value())).isTrue());
+            change.get()
+                    .remove()
+                    .ifPresent(node -> assertThat(nodes.remove(node.value())).isTrue());
+        }
+        throw new AssertionError("the moves do not end");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # start   | dead  | n | constraints                                | lease         | end
+            1 4 7     |       | 3 | []                                         | []            | 1 4 7
+            1 2 3     |       | 3 | []                                         | []            | 3 4 7
+            1 4 7     |       | 3 | [+region=b]                                | []            | 4 5 6
+            1 4 7     |       | 3 | [-region=a]                                | []            | 4 5 7
+            1 4 7     |       | 5 | []                                         | []            | 1 2 4 5 7
+            1 4 7     |       | 4 | []                                         | []            | 1 2 4 7
+            1 4 7     |       | 5 | {+region=a: 1, +region=b: 2, +region=c: 2} | []            | 1 4 5 7 8
+            1 4 7     |       | 3 | {+region=c: 2}                             | []            | 1 7 8
+            1 4 7     |       | 1 | [+zone=z5]                                 | []            | 5
+            1 4 7     |       | 3 | [+zone=z5]                                 | []            | 1 5 7
+            1 2 4 5 7 |       | 3 | []                                         | []            | 1 5 7
+            1 2 4 5 7 |       | 3 | []                                         | [[+zone=z4]]  | 1 4 7
+            1 2 4 5 7 | 4     | 3 | []                                         | []            | 1 5 7
+            4 5 6     | 5     | 3 | [+region=b]                                | []            | 4 5 6
+            1 4 5 7 8 | 7 8 9 | 5 | {+region=a: 1, +region=b: 2, +region=c: 2} | []            | 1 2 3 4 5
+            1 2 3 4 5 |       | 5 | {+region=a: 1, +region=b: 2, +region=c: 2} | []            | 1 4 5 7 8
+            """)
+    void repairs_and_rebalancing_end_where_the_zone_says(
+            String start, String dead, int replicas, String constraints, String lease, String end) {
+        StorePool pool = pool(9, numbers(dead), node -> 10);
+        SpanConfig config = config(replicas, constraints, lease);
+        Set<Integer> nodes = settled(start, range -> {
+            Allocator allocator = new Allocator(pool, range, config);
+            return allocator.repair(new NodeId(1), List.of()).or(() -> allocator.rebalance(0.05));
+        });
+        assertThat(nodes).containsExactlyElementsOf(numbers(end));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # n1 | n2  | n3  | threshold | n1's replica goes to
+            12   | 10  | 8   | 0.05      | 1
+            14   | 9   | 8   | 0.05      | 3
+            11   | 0   | 11  | 0.05      | 2
+            104  | 100 | 96  | 0.05      | 1
+            110  | 100 | 90  | 0.05      | 3
+            110  | 100 | 90  | 0.2       | 1
+            """)
+    void counts_move_a_replica_only_beyond_the_threshold_and_within_its_region(
+            int first, int second, int third, double threshold, int target) {
+        StorePool pool =
+                pool(9, List.of(), n -> n <= 3 ? List.of(first, second, third).get(n - 1) : 1);
+        assertThat(settled(
+                        "1 4 7",
+                        range -> new Allocator(pool, range, config(3, "[]", "[]"))
+                                .rebalance(threshold)))
+                .containsExactly(target, 4, 7);
+    }
+
+    @Test
+    void a_scatter_keeps_diversity_and_ends_at_the_first_nodes_of_its_order() {
+        StorePool pool = pool(9, List.of(), node -> 10);
+        assertThat(settled(
+                        "1 4 7",
+                        range -> new Allocator(pool, range, config(3, "[]", "[]"))
+                                .scatter(node -> -node.value())))
+                .containsExactly(3, 6, 9);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # preferences              | dead | leaseholder, which was n1
+            []                         |      | 1
+            [[+region=c], [+region=b]] |      | 7
+            [[+region=c], [+region=b]] | 7    | 4
+            [[+region=c]]              | 7    | 1
+            [[+zone=z5], [+region=a]]  |      | 1
+            """)
+    void the_lease_goes_to_the_first_preference_that_a_live_replica_satisfies(
+            String preferences, String dead, int holder) {
+        LeaseAllocator allocator = new LeaseAllocator(
+                pool(9, numbers(dead), node -> 10),
+                on(List.of(1, 4, 7)),
+                config(3, "[]", preferences),
+                new NodeId(1));
+        assertThat(allocator.best(NodeId::value)).isEqualTo(new NodeId(holder));
+        assertThat(allocator.isHolderPreferred()).isEqualTo(holder == 1);
+    }
+}

@@ -1,0 +1,63 @@
+package io.biplane.settings.zone;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The fields of a zone, in the order in which they are shown. */
+public enum ZoneField {
+    GC_TTL_SECONDS("gc.ttlseconds", "600"),
+    NUM_REPLICAS("num_replicas", "5"),
+    CONSTRAINTS("constraints", "'[+region=us-east]' or '{+region=us-east: 2, +region=us-west: 1}'"),
+    LEASE_PREFERENCES("lease_preferences", "'[[+region=us-east], [+region=us-west]]'");
+
+    private final String text;
+    private final String example;
+
+    ZoneField(String text, String example) {
+        this.text = text;
+        this.example = example;
+    }
+
+    /** The field that users call so. */
+    public static Optional<ZoneField> named(String name) {
+        return Arrays.stream(values()).filter(field -> field.text.equals(name)).findFirst();
+    }
+
+    /** Whether its value is an integer; the others are strings. */
+    public boolean isNumber() {
+        return this == GC_TTL_SECONDS || this == NUM_REPLICAS;
+    }
+
+    /** Valid values, as they are written in SQL. */
+    public String example() {
+        return example;
+    }
+
+    /**
+     * The value in the form in which it is stored and shown.
+     *
+     * @throws IllegalArgumentException if it has the wrong syntax
+     */
+    public String canonical(String value) {
+        return switch (this) {
+            case GC_TTL_SECONDS, NUM_REPLICAS -> Integer.toString(number(value));
+            case CONSTRAINTS ->
+                ConstraintSyntax.printConstraints(ConstraintSyntax.constraints(value));
+            case LEASE_PREFERENCES ->
+                ConstraintSyntax.printLeasePreferences(ConstraintSyntax.leasePreferences(value));
+        };
+    }
+
+    private static int number(String value) {
+        try {
+            return Integer.parseInt(value);
+        } catch (NumberFormatException notANumber) {
+            throw new IllegalArgumentException(value + " is not a 32-bit integer", notANumber);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}
