@@ -160,9 +160,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
                                 lines.get(connection).asksForSystem
                                         ? TenantSpec.SYSTEM_NAME
                                         : backend.virtualCluster(),
-                                List.of(),
                                 avoided,
                                 Math.toIntExact(connection),
+                                List.of(),
                                 picks));
     }
 

@@ -173,7 +173,7 @@ final class Connection {
         close();
         services.reached(ClientStage.CONNECT, config.name(), avoid);
         LoadBalancer.Pick pick = new LoadBalancer.Pick(
-                config.address(), config.nearest(), avoid, state.attempt, picks);
+                config.address(), avoid, state.attempt, config.nearest(), picks);
         services.transport().send(config.balancer(), LoadBalancer.SERVICE, pick);
         timers.startSingleTimer("connect", new Again(state.attempt, avoid), CONNECT_TIMEOUT);
     }

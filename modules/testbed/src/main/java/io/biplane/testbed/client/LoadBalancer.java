@@ -58,17 +58,18 @@ public final class LoadBalancer extends AbstractBehavior<LoadBalancer.Pick> {
      * Asks for a node to connect to.
      *
      * @param virtualCluster the client wants to reach
-     * @param nearest the nodes in groups of equal distance from the client, the nearest first;
-     *     empty if all are equally near
      * @param avoid a node that just failed, tried again only if no other is healthy; empty for none
      * @param attempt comes back with the answer
+     * @param nearest the nodes in groups of equal distance from the client, the nearest first;
+     *     empty if all are equally near
      */
     @TraceName("load-balancer.pick")
     public record Pick(
             String virtualCluster,
-            List<List<String>> nearest,
+
             String avoid,
             int attempt,
+            List<List<String>> nearest,
             ActorRef<Picked> replyTo)
             implements Frontend.Command, WireMessage {}
 

@@ -41,18 +41,19 @@ public final class ClusterWire {
     private static void write(Pick pick, WireWriter out) {
         out.ref(pick.replyTo())
                 .text(pick.virtualCluster())
+                .text(pick.avoid())
+                .varint(pick.attempt())
                 .varint(pick.nearest().size());
         for (List<String> group : pick.nearest()) {
             out.varint(group.size());
             group.forEach(out::text);
         }
-        out.text(pick.avoid()).varint(pick.attempt());
     }
 
     private static Pick readPick(WireReader in) {
         ActorRef<Picked> replyTo = in.ref();
         return new Pick(
-                in.text(), list(in, () -> list(in, in::text)), in.text(), in.varint32(), replyTo);
+                in.text(), in.text(), in.varint32(), list(in, () -> list(in, in::text)), replyTo);
     }
 
     private static <T> List<T> list(WireReader in, Supplier<T> element) {
