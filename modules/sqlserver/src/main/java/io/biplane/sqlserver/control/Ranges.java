@@ -12,11 +12,9 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.MetaKeys;
-import io.biplane.kvserver.replica.Replica;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.transaction.KvPort;
-import io.biplane.testbed.detail.Details;
 
 import org.jspecify.annotations.NullMarked;
 
