@@ -55,7 +55,7 @@ final class ReplicaBreakers {
             "kv.dist_sender.circuit_breaker.cancellation.write_grace_period",
             SettingScope.APPLICATION);
 
-    private static final String OFF = "off";
+    private static final String NO_RANGES = "no ranges";
     private static final String LIVENESS_ONLY = "liveness range only";
     private static final String ALL_RANGES = "all ranges";
 
@@ -160,7 +160,7 @@ final class ReplicaBreakers {
         }
         Replica replica = new Replica(range.id(), node);
         Breaker breaker = breakers.get(replica);
-        if (breaker == null || !breaker.isTripped()) {
+        if (breaker == null || !breaker.isTripped() || !isOn(range)) {
             return false;
         }
         if (isIdle(breaker, nowNanos)) {
@@ -232,7 +232,7 @@ final class ReplicaBreakers {
             return List.of();
         }
         nextLookNanos = Long.MAX_VALUE;
-        if (setup.pace().own().value(MODE).equals(OFF)) {
+        if (setup.pace().own().value(MODE).equals(NO_RANGES)) {
             breakers.clear();
             return List.of();
         }

@@ -108,6 +108,29 @@ class ReplicaBreakersTest {
         assertThat(router.onlyRoute().target()).isEqualTo(new NodeId(2));
     }
 
+    @ParameterizedTest
+    @CsvSource({"no ranges", "liveness range only"})
+    void a_tripped_replica_is_used_again_once_its_range_has_no_breakers(String mode) {
+        RouterHarness router = new RouterHarness().with(MODE, "all ranges");
+        assertThat(movesAfter(router, read(TABLE), TABLE)).isEqualTo(6);
+        router.with(MODE, mode).learnWithLeaseholder(TABLE, 2);
+        router.send(2, read(TABLE));
+        assertThat(router.onlyRoute().target()).isEqualTo(new NodeId(2));
+    }
+
+    @Test
+    void breakers_that_are_switched_off_neither_probe_nor_trip() {
+        RouterHarness router = new RouterHarness().with(MODE, "all ranges");
+        router.learnWithLeaseholder(TABLE, 2);
+        router.send(1, read(TABLE));
+        router.onlyRoute();
+        router.with(MODE, "no ranges");
+        for (int second = 1; second < 20; second++) {
+            router.passSeconds(1);
+        }
+        assertThat(router.routes()).isEmpty();
+    }
+
     /**
      * With seed 150 of faults/standard the lease of liveness went to a replica that had been left
      * out 40 s before. Two nodes waited an interval for its probe, and their records ran out.
