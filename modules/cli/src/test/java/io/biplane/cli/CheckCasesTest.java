@@ -165,4 +165,11 @@ class CheckCasesTest {
         assertThat(session.run(arguments.toArray(String[]::new))).isZero();
         assertThat(session.out().lines()).hasSize(1000);
     }
+
+    @Test
+    void a_number_in_quotes_is_reported_as_a_string() {
+        Session session = new Session();
+        run(session, new Case("process-as-text.jsonl", List.of(), 4));
+        assertThat(session.err()).contains("line 1: \"process\" is the string \"0\"");
+    }
 }

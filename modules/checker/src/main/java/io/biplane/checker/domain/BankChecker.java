@@ -1,5 +1,6 @@
 package io.biplane.checker.domain;
 
+import io.biplane.checker.history.Nil;
 import io.biplane.checker.history.Operation;
 import io.biplane.checker.history.Whole;
 import io.biplane.checker.model.BankModel;
@@ -52,8 +53,10 @@ public final class BankChecker {
                 .filter(read -> read.isOk() && reads.contains(read.f()))
                 .toList();
         // Only a read that names accounts can have asked for some of them.
-        int accountCount = rules.accounts.orElseGet(() ->
-                answered.stream().allMatch(BankChecker::namesNone) ? 0 : accountCount(answered));
+        int accountCount =
+                rules.accounts.orElseGet(() -> answered.stream().allMatch(BankChecker::namesNone)
+                        ? 0
+                        : accountCount(answered, operations));
         for (Operation read : answered) {
             Optional<List<Row>> rows = Row.allOf(read.output())
                     .filter(all -> accounts(all.stream().map(Row::key)).size() == all.size());
@@ -85,13 +88,19 @@ public final class BankChecker {
         return report.verdict("reads of all accounts");
     }
 
-    /** Of all reads that are answered as they asked. */
-    private static int accountCount(List<Operation> reads) {
+    /** Counts the accounts of well-formed reads, and of transfers that may have taken effect. */
+    private static int accountCount(List<Operation> reads, List<Operation> operations) {
+        Stream<Object> moved = operations.stream()
+                .filter(operation -> operation.f().equals("transfer")
+                        && operation.isPossible()
+                        && !operation.isOkButFalse())
+                .flatMap(transfer -> BankModel.transferParts(transfer).stream().limit(2))
+                .filter(account -> !(account instanceof Nil));
         Stream<Row> shown = reads.stream()
                 .flatMap(read -> Row.allOf(read.output()).stream()
                         .filter(rows -> namesNone(read) || showsWhatItAsks(read, rows)))
                 .flatMap(List::stream);
-        return accounts(shown.map(Row::key)).size();
+        return accounts(Stream.concat(shown.map(Row::key), moved)).size();
     }
 
     private static boolean namesNone(Operation read) {

@@ -17,6 +17,9 @@ import java.util.Optional;
 
 /** Reads Jepsen's {@code history.edn}: maps one after the other, or one vector of maps. */
 public final class JepsenHistory {
+    /** The {@code :time} that Jepsen gives an event without one. */
+    private static final Long NO_TIME = -1L;
+
     private JepsenHistory() {}
 
     /**
@@ -57,7 +60,7 @@ public final class JepsenHistory {
         for (Optional<Object> value = parser.next(); value.isPresent(); value = parser.next()) {
             Optional<Event> event = event(value.get(), index, parser.line());
             if (event.isPresent()) {
-                boolean isTimed = ((Map<?, ?>) value.get()).get("time") instanceof Long;
+                boolean isTimed = hasTime(((Map<?, ?>) value.get()).get("time"));
                 (isTimed ? timed : untimed).accept(event.get(), parser.line());
                 index++;
             }
@@ -101,8 +104,12 @@ public final class JepsenHistory {
                 context));
     }
 
+    private static boolean hasTime(Object time) {
+        return time != null && !(time instanceof Nil) && !NO_TIME.equals(time);
+    }
+
     private static long atNanos(Object time, long index, long line) throws HistoryFormatException {
-        if (time == null || time instanceof Nil) {
+        if (!hasTime(time)) {
             return index;
         }
         if (time instanceof Long nanos && nanos != Operation.Span.NEVER) {

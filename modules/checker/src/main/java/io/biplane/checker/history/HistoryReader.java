@@ -266,9 +266,9 @@ public final class HistoryReader {
         }
 
         private String missing(int i) {
-            return values[i] == null
-                    ? "\"" + KNOWN[i] + "\" is missing"
-                    : "\"" + KNOWN[i] + "\" is " + values[i];
+            Object value =
+                    values[i] instanceof String text ? "the string \"" + text + "\"" : values[i];
+            return "\"" + KNOWN[i] + "\" is " + (value == null ? "missing" : value);
         }
     }
 }

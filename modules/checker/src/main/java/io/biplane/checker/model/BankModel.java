@@ -366,6 +366,17 @@ public final class BankModel implements Model<BankModel.Balances> {
         if (operation.isOkButFalse()) {
             throw mismatch(operation, "the type fail, if it was refused");
         }
+        List<Object> parts = transferParts(operation);
+        Optional<BigInteger> amount =
+                parts.size() == 3 ? Whole.big(parts.get(2)) : Optional.empty();
+        if (amount.isEmpty() || amount.get().signum() < 0) {
+            throw mismatch(operation, "{from, to, amount} or [from, to, amount], a whole amount");
+        }
+        return new Transfer(account(parts.get(0)), account(parts.get(1)), amount.get());
+    }
+
+    /** The arguments of a transfer, in either form: from, to and amount, if it is well formed. */
+    public static List<Object> transferParts(Operation operation) {
         List<Object> parts = new ArrayList<>();
         if (operation.input() instanceof Map<?, ?> map) {
             for (String key : List.of("from", "to", "amount")) {
@@ -374,12 +385,7 @@ public final class BankModel implements Model<BankModel.Balances> {
         } else if (operation.input() instanceof List<?> list) {
             parts.addAll(list);
         }
-        Optional<BigInteger> amount =
-                parts.size() == 3 ? Whole.big(parts.get(2)) : Optional.empty();
-        if (amount.isEmpty() || amount.get().signum() < 0) {
-            throw mismatch(operation, "{from, to, amount} or [from, to, amount], a whole amount");
-        }
-        return new Transfer(account(parts.get(0)), account(parts.get(1)), amount.get());
+        return parts;
     }
 
     private ModelMismatchException mismatch(Operation operation, String expected) {

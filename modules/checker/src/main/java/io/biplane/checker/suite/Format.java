@@ -63,7 +63,7 @@ public enum Format {
         EventSink refusing = (event, line) -> {
             if (isMeant.test(event)) {
                 throw new HistoryFormatException(
-                        line, ":time is missing, and the check goes by the events' times");
+                        line, ":time is missing or -1, and the check goes by the events' times");
             }
         };
         switch (this) {

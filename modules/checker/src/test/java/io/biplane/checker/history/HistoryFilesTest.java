@@ -61,7 +61,7 @@ class HistoryFilesTest {
                 "{\"value\":1e99999999999}                             ~ line 2: the number 1e99999999999 is too large or too small",
                 "\"\u001b\"                                             ~ line 2: not a JSON object",
                 "{\"process\":0,\"type\":\"ok\",\"f\":\"r\"}                ~ line 2: \"time\" is missing; a whole number is needed",
-                "{\"process\":\"n\",\"type\":\"ok\",\"f\":\"r\",\"time\":1} ~ line 2: \"process\" is n; a whole number is needed",
+                "{\"process\":\"n\",\"type\":\"ok\",\"f\":\"r\",\"time\":1} ~ line 2: \"process\" is the string \"n\"; a whole number is needed",
                 "{\"process\":0,\"type\":\"ok\",\"f\":\"r\",\"time\":1} 7   ~ line 2: more than one JSON object",
             })
     void a_bad_line_is_named_with_its_reason(String line, String reason) {
