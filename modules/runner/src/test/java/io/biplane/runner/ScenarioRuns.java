@@ -4,6 +4,7 @@ import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.driven.Driver;
 import io.biplane.runner.fingerprint.WholeRun;
@@ -28,6 +29,13 @@ final class ScenarioRuns {
                 folder,
                 observer,
                 Runnable::run);
+    }
+
+    /** The result of the only bound of a file in {@code src/test/resources/cases}. */
+    static ThresholdResult boundOfCase(String name, long seed) throws Exception {
+        ScenarioFile file =
+                ScenarioFile.load(Path.of("src/test/resources/cases", name), Overrides.NONE);
+        return driven(file, seed, Driver.TO_HORIZON).findings().thresholds().get(0);
     }
 
     static RunResult text(String text, long seed, Path folder) throws Exception {

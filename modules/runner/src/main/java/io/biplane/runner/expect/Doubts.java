@@ -29,9 +29,6 @@ record Doubts(
         Samples written,
         Samples.Window window,
         long endNanos) {
-    /** So many operations of an open load in a row are not those of a few clients. Our choice. */
-    private static final int IN_A_ROW = 5;
-
     /**
      * Empty when the verdict stands.
      *
@@ -56,21 +53,23 @@ record Doubts(
     private Optional<String> ofOutage(DoublePredicate isAlike) {
         long untilNanos = Math.min(endNanos, load.arrivals().untilNanos());
         if (untilNanos > window.untilNanos()) {
-            return ofShortWindow(isAlike);
+            // The window includes its last outage: see Windows.withLastOutage.
+            return Optional.empty();
         }
         Samples.Window rest = new Samples.Window(window.fromNanos(), untilNanos);
         if (samples.endsInOutage(operation(), rest, thinkNanos())
                 || samples.endsInOutage("", rest, thinkNanos())) {
             return Optional.of("the load ends amid an outage");
         }
-        // The window ends with the run, and its last outage goes on into the grace.
+        // The last outage goes on into the grace, or until the clients have given up.
         return samples
                 .silences(operation(), new Samples.Window(window.fromNanos(), Long.MAX_VALUE))
                 .stream()
                 .filter(Silences.Silence::isOutage)
-                .filter(outage -> outage.fromNanos() < untilNanos && outage.untilNanos() > endNanos)
-                .filter(outage -> isAnswered(outage) || hasMetAllClients(outage))
-                .filter(outage -> !isAlike.test(outage.nanos()))
+                .filter(outage -> outage.fromNanos() < untilNanos)
+                .filter(outage -> isAnswered(outage)
+                        ? outage.untilNanos() > endNanos && !isAlike.test(outage.nanos())
+                        : hasMetAllClients(outage))
                 .map(outage -> "the run ends amid an outage of "
                         + Measure.text(Metric.Unit.DURATION, outage.nanos()))
                 .findFirst();
@@ -88,31 +87,13 @@ record Doubts(
         return outage.nanos() - thinkNanos() >= Silences.OUTAGE_NANOS_MIN
                 && samples.acknowledged("", behind(outage.fromNanos() + 1)) == 0
                 && samples.total("", behind(outage.fromNanos() - earlyNanos)).errors()
-                        >= (isClosed ? load.clients() : Math.min(load.clients(), IN_A_ROW));
+                        >= (isClosed
+                                ? load.clients()
+                                : Math.min(load.clients(), Silences.FAILURES_MIN));
     }
 
     private static Samples.Window behind(long fromNanos) {
         return new Samples.Window(Math.max(0, fromNanos), Long.MAX_VALUE);
-    }
-
-    /**
-     * Of a window that is too short for any other verdict. An outage that begins in its second half
-     * is taken for the next step's, which meets what is under way.
-     */
-    private Optional<String> ofShortWindow(DoublePredicate isAlike) {
-        long nanos = window.untilNanos() - window.fromNanos();
-        if (!isAlike.test(nanos)) {
-            return Optional.empty();
-        }
-        return samples
-                .silences(operation(), new Samples.Window(window.fromNanos(), endNanos))
-                .stream()
-                .filter(Silences.Silence::isOutage)
-                .filter(outage -> outage.fromNanos() < window.fromNanos() + nanos / 2
-                        && !isAlike.test(outage.nanos()))
-                .map(outage -> "its window is shorter than the bound, and ends amid an outage of "
-                        + Measure.text(Metric.Unit.DURATION, outage.nanos()))
-                .findFirst();
     }
 
     private Optional<String> ofLatency(double nanos, DoublePredicate isAlike) {

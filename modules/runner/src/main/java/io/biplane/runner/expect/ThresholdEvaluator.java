@@ -93,13 +93,29 @@ public final class ThresholdEvaluator {
         if (unended.isPresent()) {
             return notOver(threshold, named, endNanos - unended.get().fromNanos());
         }
-        OptionalDouble value = measure(threshold, named);
+        Windows.Named measured = withLastOutage(threshold, named);
+        OptionalDouble value = measure(threshold, measured);
         if (value.isEmpty()) {
             return unmeasured(threshold, named);
         }
         return lacksCalm(threshold)
                 ? withoutCalm(threshold, named, value.getAsDouble())
-                : judge(threshold, named, value.getAsDouble());
+                : judge(threshold, measured, value.getAsDouble());
+    }
+
+    /** The window in which a bound is measured: only that of {@code unavailable} may be longer. */
+    private Windows.Named withLastOutage(Threshold threshold, Windows.Named named) {
+        Samples.Window window = named.window();
+        if (!(threshold.metric() instanceof Metric.OfLoad metric)
+                || metric.metric() != LoadMetric.UNAVAILABLE) {
+            return named;
+        }
+        return samplesOf(metric, threshold, window)
+                .map(samples -> new Windows.Named(
+                        named.step(),
+                        windows.withLastOutage(
+                                window, samples, metric.operation().orElse(""))))
+                .orElse(named);
     }
 
     private ThresholdResult judge(Threshold threshold, Windows.Named named, double value) {

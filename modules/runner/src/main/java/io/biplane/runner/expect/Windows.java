@@ -9,6 +9,7 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Course;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.FaultWindow;
 
 import java.util.Comparator;
@@ -83,6 +84,36 @@ public final class Windows {
                                 .max(Comparator.comparingLong(this::endOf))
                                 .stream(),
                         fault -> new Samples.Window(endOf(fault), endNanos));
+    }
+
+    /**
+     * Extends a window to the end of the outage that is under way when it closes, so that the
+     * outage counts in full. An outage that never ends extends it to the end of the run.
+     */
+    Samples.Window withLastOutage(Samples.Window window, Samples samples, String operation) {
+        long untilNanos = window.untilNanos();
+        long lastAnswerNanos = samples.lastAcknowledgedNanos(operation);
+        for (Silences.Silence gap :
+                samples.gaps(operation, new Samples.Window(window.fromNanos(), endNanos))) {
+            boolean hasEnded = gap.untilNanos() <= lastAnswerNanos;
+            if (gap.fromNanos() < window.untilNanos() && !isOfLaterStep(gap, window)) {
+                untilNanos = Math.max(untilNanos, hasEnded ? gap.untilNanos() : endNanos);
+            }
+        }
+        return new Samples.Window(window.fromNanos(), untilNanos);
+    }
+
+    /**
+     * A step catches the operations that are under way, so its outage begins slightly before it
+     * fires. The step that fires nearest to the outage's start, within a second, is its cause.
+     */
+    private boolean isOfLaterStep(Silences.Silence gap, Samples.Window window) {
+        return acts.stream()
+                .map(FaultWindow::fromNanos)
+                .min(Comparator.comparingLong(atNanos -> Math.abs(atNanos - gap.fromNanos())))
+                .filter(atNanos -> atNanos >= window.untilNanos()
+                        && atNanos - gap.fromNanos() < Silences.OUTAGE_NANOS_MIN)
+                .isPresent();
     }
 
     /** Whether any step that a scope names has fired. */

@@ -276,11 +276,7 @@ public final class Samples {
      */
     public Gap longestGap(String operation, Window window) {
         Gap longest = new Gap(0, window.fromNanos());
-        List<Silences.Silence> all = new ArrayList<>(silences(operation, window));
-        if (isClosed && operations.contains(operation)) {
-            silences("", window).stream().filter(Silences.Silence::isOutage).forEach(all::add);
-        }
-        for (Silences.Silence silence : all) {
+        for (Silences.Silence silence : gaps(operation, window)) {
             if (silence.nanos() > longest.nanos()) {
                 longest = new Gap(silence.nanos(), silence.fromNanos());
             }
@@ -288,8 +284,18 @@ public final class Samples {
         return longest;
     }
 
+    /** The stretches of which {@link #longestGap} is the longest. */
+    public List<Silences.Silence> gaps(String operation, Window window) {
+        List<Silences.Silence> all = new ArrayList<>(silences(operation, window));
+        if (isClosed && operations.contains(operation)) {
+            silences("", window).stream().filter(Silences.Silence::isOutage).forEach(all::add);
+        }
+        return all;
+    }
+
     /**
-     * Whether the last such stretch is an outage, and no answer has ended it.
+     * Whether the last such stretch is an outage, and no answer has ended it. One that the load's
+     * end cuts short of a second counts if {@link Silences#FAILURES_MIN} operations failed in it.
      *
      * @param window ends no later than the load: when nothing is due any more, one client that
      *     hangs is all there is
@@ -297,17 +303,31 @@ public final class Samples {
      *     in it
      */
     public boolean endsInOutage(String operation, Window window, long thinkNanos) {
-        return silences(operation, window).stream()
-                .filter(Silences.Silence::isOutage)
-                .filter(outage -> IntStream.range(0, count)
-                        .filter(i -> outage.nanos() - thinkNanos >= Silences.OUTAGE_NANOS_MIN
-                                || outcome(i) == Outcome.FAILED
-                                        && dueAtNanos[i] >= outage.fromNanos())
-                        .anyMatch(i -> doneAtNanos[i] >= outage.fromNanos()
-                                && hasFailedOrHangs(i, window.untilNanos(), thinkNanos)))
-                .anyMatch(outage ->
-                        acknowledged(operation, new Window(outage.untilNanos(), Long.MAX_VALUE))
+        return lastFailures(operation, window, thinkNanos) >= Silences.FAILURES_MIN
+                || silences(operation, window).stream()
+                        .filter(Silences.Silence::isOutage)
+                        .filter(outage -> IntStream.range(0, count)
+                                .filter(i ->
+                                        outage.nanos() - thinkNanos >= Silences.OUTAGE_NANOS_MIN
+                                                || outcome(i) == Outcome.FAILED
+                                                        && dueAtNanos[i] >= outage.fromNanos())
+                                .anyMatch(i -> doneAtNanos[i] >= outage.fromNanos()
+                                        && hasFailedOrHangs(i, window.untilNanos(), thinkNanos)))
+                        .anyMatch(outage -> acknowledged(
+                                        operation, new Window(outage.untilNanos(), Long.MAX_VALUE))
                                 == 0);
+    }
+
+    /** Counts the operations that were due in a window after the last success, and failed. */
+    private long lastFailures(String operation, Window window, long thinkNanos) {
+        int wanted = wanted(operation);
+        long sinceNanos = Math.max(window.fromNanos(), lastAcknowledgedNanos(operation));
+        return IntStream.range(0, count)
+                .filter(i -> isMeant(wanted, i)
+                        && dueAtNanos[i] >= sinceNanos
+                        && dueAtNanos[i] < window.untilNanos()
+                        && hasFailedOrHangs(i, window.untilNanos(), thinkNanos))
+                .count();
     }
 
     /** Whether an operation has not ended ok, and thinking until the end does not explain that. */
@@ -402,6 +422,15 @@ public final class Samples {
             ok += isWithin && isOk && isMeant(wanted, i) ? 1 : 0;
         }
         return ok;
+    }
+
+    /** When the last operation of a kind ended ok; {@code Long.MIN_VALUE} if none did. */
+    public long lastAcknowledgedNanos(String operation) {
+        int wanted = wanted(operation);
+        return IntStream.range(0, count)
+                .filter(i -> isMeant(wanted, i) && outcome(i) == Outcome.OK)
+                .mapToLong(i -> doneAtNanos[i])
+                .reduce(Long.MIN_VALUE, Math::max);
     }
 
     /** What was over within a window of completion, for the running table. */

@@ -19,6 +19,9 @@ public final class Silences {
     /** Our choice: what is shorter is no outage, and a curve shows what there is. */
     public static final long OUTAGE_NANOS_MIN = 1_000_000_000L;
 
+    /** So many failed operations in a row are not the bad luck of a few clients. Our choice. */
+    public static final int FAILURES_MIN = 5;
+
     private final long fromNanos;
     private final Deque<Silence> found = new ArrayDeque<>();
     /** What ended at one instant, the last one that was given. */
