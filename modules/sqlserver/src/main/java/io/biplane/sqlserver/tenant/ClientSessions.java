@@ -71,7 +71,8 @@ final class ClientSessions {
         this.kv = kv;
         this.sessionSetup = sessionSetup;
         this.keepAlive = new KeepAlive(setup.services().transport(), state);
-        this.sessionUsers = new SessionUsers(state.tenant(), sessionSetup.kv().leases());
+        this.sessionUsers =
+                new SessionUsers(state.tenant(), sessionSetup.kv().leases(), state.users());
     }
 
     SessionUsers.Poll pollUsers() {

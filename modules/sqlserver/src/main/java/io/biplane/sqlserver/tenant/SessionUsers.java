@@ -7,6 +7,7 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Tracks whether the users of a server's sessions still exist. Their rows are read in the same
@@ -28,6 +30,7 @@ import java.util.function.Function;
 final class SessionUsers {
     private final TenantId tenant;
     private final DescriptorLeases leases;
+    private final Users cache;
     /** By session id; without the sessions of root, which cannot be dropped. */
     private final TreeMap<Long, Login> logins = new TreeMap<>();
 
@@ -70,11 +73,13 @@ final class SessionUsers {
         }
     }
 
-    /** One read of the users whose sessions were open when it began. */
+    /** One read of the users who had a session, or were cached for logins, when it began. */
     final class Poll {
         private final List<Login> covered = List.copyOf(logins.values());
-        private final List<String> users =
-                covered.stream().map(login -> login.user).distinct().toList();
+        private final List<String> users = Stream.concat(
+                        covered.stream().map(login -> login.user), cache.cached().stream())
+                .distinct()
+                .toList();
 
         List<KvRequest> requests() {
             return users.stream().map(SessionUsers.this::read).toList();
@@ -82,6 +87,10 @@ final class SessionUsers {
 
         /** @param responses to {@link #requests}, in their order */
         void onRead(List<KvResponse> responses) {
+            for (int i = 0; i < users.size(); i++) {
+                KvResponse.Value row = (KvResponse.Value) responses.get(i);
+                cache.evictUnless(users.get(i), row.value().map(RowCodec::decodeOne));
+            }
             for (Login login : covered) {
                 if (login.status != Status.DROPPED) {
                     boolean exists = exists(responses.get(users.indexOf(login.user)));
@@ -91,7 +100,8 @@ final class SessionUsers {
         }
     }
 
-    SessionUsers(TenantId tenant, DescriptorLeases leases) {
+    SessionUsers(TenantId tenant, DescriptorLeases leases, Users cache) {
+        this.cache = cache;
         this.tenant = tenant;
         this.leases = leases;
     }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /**
  * A tenant server's cache of users. It is cold when the server starts, which is part of what a
- * restart costs.
+ * restart costs. A change made on another server evicts its user at the next poll.
  */
 final class Users {
     private final TenantId tenant;
@@ -33,11 +33,24 @@ final class Users {
         return directory;
     }
 
-    /** The rows as they were just read; what was remembered of single users goes by them, too. */
+    /** Takes the rows as they were just read, and evicts the cached users that differ from them. */
     void know(SortedMap<String, UserRecord> users) {
         directory = users;
-        verifiers.clear();
-        users.forEach((name, user) -> verifiers.put(name, Optional.of(user.credential())));
+        for (String user : cached()) {
+            evictUnless(user, Optional.ofNullable(users.get(user)).map(UserRecord::credential));
+        }
+    }
+
+    /** The users whose verifier is cached. The server's poll reads their rows. */
+    List<String> cached() {
+        return List.copyOf(verifiers.keySet());
+    }
+
+    /** Evicts, and does not replace: the given row may be older than the cached one. */
+    void evictUnless(String user, Optional<String> verifier) {
+        if (!verifier.equals(verifiers.get(user))) {
+            verifiers.remove(user);
+        }
     }
 
     /**
