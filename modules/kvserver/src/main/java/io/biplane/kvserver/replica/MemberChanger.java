@@ -381,7 +381,12 @@ final class MemberChanger {
         @Override
         public void onNoEffect(ApplyOutcome outcome) {
             isProposing = false;
-            end(false, "a step had no effect: " + outcome);
+            // A transferred lease is soon replaced by one of another kind on the same node. The
+            // next
+            // look proposes the step again, or ends the change if the lease has moved.
+            if (outcome != ApplyOutcome.WRONG_LEASE) {
+                end(false, "a step had no effect: " + outcome);
+            }
         }
 
         @Override
