@@ -60,6 +60,20 @@ record Asked(HistoryEvent begin, Object value, EventType outcome, Span span, lon
         return unknown(begin, (int) span.invokeIndex(), endIndex);
     }
 
+    Asked withValue(Object other) {
+        return new Asked(begin, other, outcome, span, endIndex);
+    }
+
+    /** The same, invoked no later than at a place in the history. */
+    Asked invokedBy(long index) {
+        Span longer = new Span(
+                Math.min(index, span.invokeIndex()),
+                span.returnIndex(),
+                span.invokedAtNanos(),
+                span.returnedAtNanos());
+        return new Asked(begin, value, outcome, longer, endIndex);
+    }
+
     boolean overlaps(Span other) {
         return span.invokeIndex() < other.returnIndex() && other.invokeIndex() < span.returnIndex();
     }

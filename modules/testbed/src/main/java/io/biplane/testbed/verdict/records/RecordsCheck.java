@@ -27,6 +27,11 @@ import java.util.stream.Collectors;
  * Whether a records load's rows were consistent: each row could have had its changes and reads one
  * after another in real time, an insert never replaced a row, a scan gave the rows of its stretch
  * and no others, in the order that it asked for, and the secondary index agreed with the table.
+ *
+ * <p>A replacement of the table can excuse a missing row. A history is therefore checked twice. It
+ * fails if it is inconsistent even though unknown replacements, and the changes that overlapped any
+ * replacement, may take effect at any later time. It passes if it is consistent without such late
+ * effects. Otherwise the verdict is inconclusive.
  */
 public final class RecordsCheck {
     private static final List<String> READS = List.of("read", "scan", "read-final");
@@ -67,10 +72,15 @@ public final class RecordsCheck {
     /** Where the first replacement began that {@link #mayGoOn}. */
     private final long mayLackTableFrom;
 
+    /** Whether a change that overlapped a replacement may take effect after it was acknowledged. */
+    private final boolean allowsLateEffects;
+
     private long reads;
     private long passedOver;
 
-    private RecordsCheck(List<Asked> all, List<Long> known, List<Long> judged) {
+    private RecordsCheck(
+            List<Asked> all, List<Long> known, List<Long> judged, boolean allowsLateEffects) {
+        this.allowsLateEffects = allowsLateEffects;
         for (Asked asked : all) {
             boolean writes = !READS.contains(asked.f());
             if (writes && asked.begin().value() instanceof List<?> given && given.size() > 1) {
@@ -103,15 +113,42 @@ public final class RecordsCheck {
     }
 
     static Finding check(List<HistoryEvent> history, List<Long> keys, int operationsMax) {
-        return FirstViolation.in(
-                history, events -> new Parts(Asked.of(events), keys, operationsMax).judge(keys, 1));
+        Finding lenient = FirstViolation.in(
+                history,
+                events -> new Parts(Asked.of(events), keys, operationsMax, true).judge(keys, 1));
+        List<Asked> all = Asked.of(history);
+        if (lenient.outcome() != Outcome.HELD
+                || all.stream().noneMatch(RecordsCheck::replacesTable)) {
+            return lenient;
+        }
+        Finding strict =
+                new Parts(withoutLateReplacements(all), keys, operationsMax, false).judge(keys, 1);
+        return switch (strict.outcome()) {
+            case HELD -> lenient;
+            case UNKNOWN -> strict;
+            case BROKEN ->
+                Finding.unknown(
+                        "cannot tell a lost row from a replaced table: the history is"
+                                + " consistent only if a replacement, or a change during one, took effect late or unacknowledged");
+        };
+    }
+
+    /** Assumes that an unknown replacement ended with the next acknowledged one, or never began. */
+    private static List<Asked> withoutLateReplacements(List<Asked> all) {
+        return all.stream()
+                .filter(asked ->
+                        !replacesTable(asked) || settled(asked, all).returnIndex() != Span.NEVER)
+                .map(asked -> mayGoOn(asked) ? asked.withValue("table") : asked)
+                .toList();
     }
 
     /** Halves the rows until the operations of each part are few enough. */
-    private record Parts(List<Asked> all, List<Long> keys, int operationsMax) {
+    private record Parts(
+            List<Asked> all, List<Long> keys, int operationsMax, boolean allowsLateEffects) {
         /** @param parts of how many such parts this is one */
         Finding judge(List<Long> part, int parts) {
-            Optional<Finding> whole = new RecordsCheck(all, keys, part).judge(all, operationsMax);
+            Optional<Finding> whole =
+                    new RecordsCheck(all, keys, part, allowsLateEffects).judge(all, operationsMax);
             if (whole.isPresent() || parts >= PARTS_MAX || part.size() < 2) {
                 return whole.orElseGet(() -> Finding.unknown(
                         "its reads have seen too many rows; take fewer rows, or a shorter run"));
@@ -182,7 +219,7 @@ public final class RecordsCheck {
     private Optional<String> take(Asked given) {
         boolean isDoubtful = replacements.stream().anyMatch(given::overlaps);
         boolean reads = given.isOk() && !isDoubtful;
-        Asked asked = isDoubtful && !replacesTable(given) ? given.doubted() : given;
+        Asked asked = isDoubtful && !replacesTable(given) ? onEitherTable(given) : given;
         List<?> answer = given.value() instanceof List<?> list ? list : List.of();
         if (reads
                 && answer.isEmpty()
@@ -211,11 +248,26 @@ public final class RecordsCheck {
             default -> {
                 // No answer: there was no table.
                 if (!answer.isEmpty()) {
-                    onChange(asked, answer);
+                    onChange(asked, answer, isDoubtful);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * A change that overlapped a replacement may have gone to the old table. Without late effects,
+     * it may be ordered before the replacement instead, which erases it.
+     */
+    private Asked onEitherTable(Asked change) {
+        if (allowsLateEffects || !change.isOk()) {
+            return change.doubted();
+        }
+        return change.invokedBy(replacements.stream()
+                .filter(change::overlaps)
+                .mapToLong(Span::invokeIndex)
+                .min()
+                .orElseThrow());
     }
 
     private boolean isNeverSettled(Asked change) {
@@ -292,10 +344,18 @@ public final class RecordsCheck {
                 : Optional.empty();
     }
 
-    private void onChange(Asked asked, List<?> answer) {
+    private void onChange(Asked asked, List<?> answer, boolean isDoubtful) {
         List<?> given = (List<?>) asked.begin().value();
         Object written = given.size() > 1 ? given.get(1) : Nil.NIL;
         boolean tellsValue = answer.size() > 1;
+        if (isDoubtful && asked.isOk()) {
+            // What it found may be the old table's, so only what it wrote counts.
+            if (tellsValue) {
+                String f = asked.f().equals(RowModel.DELETE) ? RowModel.CLEAR : RowModel.PUT;
+                add(asked, f, (Long) given.get(0), written, Nil.NIL);
+            }
+            return;
+        }
         Object result = !asked.isOk()
                 ? Nil.NIL
                 : !asked.f().equals(RowModel.DELETE)

@@ -260,6 +260,57 @@ class RecordsCheckTest {
         ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
         ran("update", List.of(1L, "0-2"), List.of());
         ran("read", List.of(1L), List.of());
+        assertThat(found().outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void when_anUnknownReplacementOverlapsTheFinalRead_then_onlyIntactRowsPass() {
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        ran("read", List.of(1L), List.of(row(1, "0-1")));
+        event(1, Type.INVOKE, "ddl", "table");
+        event(1, Type.INFO, "ddl", "table");
+        ran("read-final", List.of(), List.of(row(1, "0-1")));
+        assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+
+        ran("read-final", List.of(), List.of());
+        assertThat(found().outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(found().detail()).contains("cannot tell a lost row from a replaced table");
+    }
+
+    @Test
+    void when_onlyALateDropExplainsAMissingRow_then_theVerdictIsInconclusive() {
+        event(1, Type.INVOKE, "ddl", RecordsWorkload.STEP_BY_STEP);
+        event(1, Type.INFO, "ddl", RecordsWorkload.STEP_BY_STEP);
+        ran("ddl", "table", "table");
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        ran("read", List.of(1L), List.of(row(1, "0-1")));
+        assertThat(found().outcome()).isEqualTo(Outcome.HELD);
+
+        ran("read-final", List.of(), List.of());
+        assertThat(found().outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void when_onlyADeleteDuringAnEarlierReplacementExplainsAMissingRow_then_itDoesNotPass() {
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        event(1, Type.INVOKE, "ddl", "table");
+        ran("delete", List.of(1L), List.of(1L, "0-1"));
+        event(1, Type.OK, "ddl", "table");
+        ran("insert", List.of(1L, "0-2"), List.of(1L, "0-2"));
+        ran("read-final", List.of(), List.of());
+        assertThat(found().outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    /** Servers learn of the new table one after another: the later write went to the old one. */
+    @Test
+    void when_changesDuringAReplacementMeetEitherTable_then_itHolds() {
+        ran("insert", List.of(1L, "0-1"), List.of(1L, "0-1"));
+        event(1, Type.INVOKE, "ddl", "table");
+        ran("insert", List.of(1L, "0-2"), List.of(1L, "0-2"));
+        ran("update", List.of(1L, "0-3"), List.of(1L, "0-3"));
+        ran("insert", List.of(1L, "0-4"), List.of(1L));
+        event(1, Type.OK, "ddl", "table");
+        ran("read-final", List.of(), List.of(row(1, "0-2")));
         assertThat(found().outcome()).isEqualTo(Outcome.HELD);
     }
 
