@@ -104,6 +104,9 @@ final class LintCommand implements Callable<Integer> {
     /** Only the choice that a seed draws is held against the cluster, so further seeds draw. */
     private ScenarioFile load(Path path) throws InvalidScenario {
         ScenarioFile file = scenarioFlags.load(path, environment);
+        for (Scenario scenario : file.scenarios(file.seed())) {
+            HeapCheck.check(scenario, Runtime.getRuntime().maxMemory());
+        }
         int others = file.hasChoices() ? OTHER_SEEDS : 0;
         for (long seed = 1; seed <= others; seed++) {
             try {

@@ -1,0 +1,46 @@
+package io.biplane.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.cli.Session;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The tests' own heap is a few gigabytes. */
+class HeapCheckTest {
+    @TempDir
+    private Path folder;
+
+    private final Session session = new Session();
+
+    private int lint(int ranges) throws Exception {
+        Path file = Files.writeString(folder.resolve("many.yaml"), """
+                scenario: many ranges
+                clusters:
+                  e:
+                    nodes: 3
+                    virtual_clusters:
+                      idle: {}
+                      main: { ranges: %d }
+                load: { a: { workload: kv }, b: { workload: kv } }
+                horizon: 1s
+                """.formatted(ranges));
+        return session.run("lint", file.toString());
+    }
+
+    @Test
+    void lint_rejects_ranges_that_cannot_fit_and_names_the_option() throws Exception {
+        assertThat(lint(100_000)).isEqualTo(4);
+        assertThat(session.err())
+                .contains("many.yaml:7:7", "600003 replicas", "BIPLANE_JAVA_OPTS=-Xmx43g");
+    }
+
+    @Test
+    void lint_accepts_ranges_that_fit() throws Exception {
+        assertThat(lint(1_000)).isZero();
+    }
+}
