@@ -16,7 +16,7 @@ timings: { gc_ttl: 1s, raft_log_truncation_threshold: 4KiB }
 load:
   lists: { virtual_cluster: main, workload: append, clients: 16, rate: 5/s, lists: 4, think: 0s..2s, timeout: 10s }
   rows: { virtual_cluster: main, workload: records, clients: 6, rate: 20/s, read_percent: 40, rows: 40, timeout: 10s }
-  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 15/s, accounts: 8, timeout: 10s }
+  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 15/s, accounts: 8, max_transfer: 1000000, timeout: 10s }
 
 timeline:
   - { every: 8s..12s, between: [2s, 14s], id: powerless, power_off: any_node, for: 100ms..1s }

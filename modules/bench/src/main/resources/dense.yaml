@@ -13,7 +13,7 @@ clusters:
 
 load:
   kv: { virtual_cluster: main, workload: kv, clients: 6, rate: 40/s, read_percent: 50, keys: 6, timeout: 8s }
-  bank: { virtual_cluster: main, workload: bank, clients: 3, rate: 15/s, accounts: 5, timeout: 8s }
+  bank: { virtual_cluster: main, workload: bank, clients: 3, rate: 15/s, accounts: 5, max_transfer: 1000000, timeout: 8s }
 
 timeline:
   - { every: 2s..5s, between: [1s, 11s], id: dies, kill: any_node, for: 100ms..5s }

@@ -15,7 +15,7 @@ clusters:
 
 load:
   kv: { virtual_cluster: main, workload: kv, clients: 6, rate: 30/s, read_percent: 50, span_percent: 5, keys: 20 }
-  bank: { virtual_cluster: main, workload: bank, clients: 3, rate: 15/s, accounts: 5 }
+  bank: { virtual_cluster: main, workload: bank, clients: 3, rate: 15/s, accounts: 5, max_transfer: 1000000 }
 
 timeline:
   - { at: 2s, id: drain-n2, drain: { node: n2 } }

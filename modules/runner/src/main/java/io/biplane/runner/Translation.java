@@ -56,13 +56,11 @@ public final class Translation {
     private static final long REQUEST_NANOS = 200_000L;
     private static final long RESEND_NANOS = 200_000_000L;
 
-    /** What an account begins with. Source: our choice; the sum matters, not its size. */
-    private static final long INITIAL_BALANCE = 1_000;
     /**
-     * Largest amount of a transfer. Source: {@code cockroach workload bank} draws below 1,000; ours
-     * keeps balances positive longer.
+     * An account's initial balance as a multiple of the largest transfer. Our choice: balances stay
+     * positive for a long time.
      */
-    private static final int TRANSFER_MAX = 5;
+    private static final long BALANCE_IN_TRANSFERS = 200;
     /** Share of audits in bank. Source: our choice, an audit reads every row. */
     private static final int BANK_READ_PERCENT = 10;
 
@@ -222,7 +220,10 @@ public final class Translation {
             return new BankWorkload(
                     table,
                     new BankWorkload.Options(
-                            bank.accounts(), INITIAL_BALANCE, TRANSFER_MAX, BANK_READ_PERCENT));
+                            bank.accounts(),
+                            BALANCE_IN_TRANSFERS * bank.transferMax(),
+                            bank.transferMax(),
+                            BANK_READ_PERCENT));
         }
         if (spec instanceof WorkloadSpec.Records records) {
             return new RecordsWorkload(

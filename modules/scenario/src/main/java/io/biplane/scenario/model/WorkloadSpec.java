@@ -64,8 +64,9 @@ public sealed interface WorkloadSpec {
      * Transfers between accounts, and audits of the total.
      *
      * @param accounts rows, at least 2
+     * @param transferMax largest amount of a transfer, at least 1
      */
-    record Bank(int accounts) implements WorkloadSpec {
+    record Bank(int accounts, int transferMax) implements WorkloadSpec {
         @Override
         public Kind kind() {
             return Kind.BANK;

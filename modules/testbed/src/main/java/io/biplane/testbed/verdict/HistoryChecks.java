@@ -215,7 +215,7 @@ public final class HistoryChecks {
     /**
      * The final balances are those of all transfers acknowledged before they were asked for, and of
      * some of those with unknown outcome or under way meanwhile. What was begun after the answer is
-     * left out.
+     * left out. Inconclusive if the balances also fit with one acknowledged transfer missing.
      */
     public static Finding noLostTransfers(
             List<HistoryEvent> events, int accounts, long initialBalance) {
@@ -269,7 +269,7 @@ public final class HistoryChecks {
             }
             balances[(int) account] -= (Long) pair.get(1);
         }
-        Finding finding = explain(balances, doubtful, acknowledged.size(), read.askedAtNanos());
+        Finding finding = explain(balances, doubtful, acknowledged, read.askedAtNanos());
         return finding.outcome() == Outcome.BROKEN
                 ? finding.shownBy(Stream.concat(
                                 suspect(balances, acknowledged).stream(), Stream.of(read.asked()))
@@ -298,22 +298,36 @@ public final class HistoryChecks {
     }
 
     private static Finding explain(
-            long[] missing, List<Transfer> doubtful, long acknowledged, long atNanos) {
-        Outcome explained = new UnknownTransfers(missing, doubtful).search();
-        if (explained == Outcome.UNKNOWN) {
+            long[] missing,
+            List<Transfer> doubtful,
+            List<HistoryEvent> acknowledged,
+            long atNanos) {
+        UnknownTransfers unknown = new UnknownTransfers(missing, doubtful);
+        Outcome explained = unknown.search();
+        Optional<Transfer> hidden = explained == Outcome.HELD
+                ? unknown.hiddenLoss(acknowledged.stream()
+                        .map(event -> Transfer.of(event.value()))
+                        .toList())
+                : Optional.empty();
+        if (explained == Outcome.UNKNOWN || unknown.isExhausted()) {
             return Finding.unknown(
                     doubtful.size() + " transfers of unknown outcome are too many to try");
         }
+        if (hidden.isPresent()) {
+            Transfer lost = hidden.get();
+            return Finding.unknown("transfers of unknown outcome could hide the loss of "
+                    + lost.amount() + " from account " + lost.from() + " to account " + lost.to()
+                    + "; raise the load's max_transfer, such as to 1000000");
+        }
         if (explained == Outcome.HELD) {
-            return acknowledged == 0
+            return acknowledged.isEmpty()
                     ? Finding.unknown("no transfer was acknowledged")
-                    : Finding.held(acknowledged + " acknowledged transfers in the final balances"
-                            // The more there are, the likelier it is that some of them explain a
-                            // loss.
-                            + (doubtful.isEmpty()
-                                    ? ""
-                                    : ", and some or none of " + doubtful.size()
-                                            + " of unknown outcome"));
+                    : Finding.held(
+                            acknowledged.size() + " acknowledged transfers in the final balances"
+                                    + (doubtful.isEmpty()
+                                            ? ""
+                                            : ", and some or none of " + doubtful.size()
+                                                    + " of unknown outcome"));
         }
         for (int account = 0; account < missing.length; account++) {
             if (isBeyondDoubt(account, -missing[account], doubtful)) {

@@ -5,6 +5,7 @@ import io.biplane.testbed.result.Outcome;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -14,6 +15,9 @@ import java.util.stream.IntStream;
 final class UnknownTransfers {
     /** Choices that are tried. Our choice: enough for all of 20 transfers. */
     private static final int STEPS_MAX = 1 << 22;
+
+    /** Choices that are tried for all possible losses together. Our choice: about a second. */
+    private static final int LOSS_STEPS_MAX = 1 << 27;
 
     /** The search is recursive. Our choice: what a small stack holds. */
     private static final int TRANSFERS_MAX = 1000;
@@ -26,7 +30,7 @@ final class UnknownTransfers {
     private final long[] least;
 
     private final long[] most;
-    private int steps;
+    private int stepsLeft = STEPS_MAX;
 
     /** An amount that goes from one account to another. */
     record Transfer(int from, int to, long amount) {
@@ -63,7 +67,35 @@ final class UnknownTransfers {
         if (transfers.size() > TRANSFERS_MAX) {
             return Outcome.UNKNOWN;
         }
-        return fitsFrom(0) ? Outcome.HELD : steps > STEPS_MAX ? Outcome.UNKNOWN : Outcome.BROKEN;
+        return fitsFrom(0) ? Outcome.HELD : isExhausted() ? Outcome.UNKNOWN : Outcome.BROKEN;
+    }
+
+    /**
+     * Finds an acknowledged transfer without which the balances fit too. Call it after
+     * {@link #search} has found a fit. An empty result is a proof only if not {@link #isExhausted}.
+     */
+    Optional<Transfer> hiddenLoss(List<Transfer> acknowledged) {
+        stepsLeft = LOSS_STEPS_MAX;
+        return acknowledged.stream().distinct().filter(this::fitsWithout).findFirst();
+    }
+
+    /** Whether the last search ran out of steps. */
+    boolean isExhausted() {
+        return stepsLeft < 0;
+    }
+
+    private boolean fitsWithout(Transfer lost) {
+        undo(lost, 1);
+        boolean fits = canFit(lost.from) && canFit(lost.to) && fitsFrom(0);
+        undo(lost, -1);
+        return fits;
+    }
+
+    private void undo(Transfer transfer, int sign) {
+        for (long[] bound : List.of(least, most)) {
+            bound[transfer.from] += sign * transfer.amount;
+            bound[transfer.to] -= sign * transfer.amount;
+        }
     }
 
     private boolean canFit(int account) {
@@ -83,7 +115,7 @@ final class UnknownTransfers {
         long amount = sign * transfer.amount;
         ofSender[transfer.from] += amount;
         ofReceiver[transfer.to] -= amount;
-        boolean fits = ++steps <= STEPS_MAX
+        boolean fits = --stepsLeft >= 0
                 && canFit(transfer.from)
                 && canFit(transfer.to)
                 && fitsFrom(next + 1);

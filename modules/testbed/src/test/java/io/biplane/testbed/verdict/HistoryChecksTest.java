@@ -233,6 +233,31 @@ class HistoryChecksTest {
                 .isEqualTo(Outcome.BROKEN);
     }
 
+    /** The balances are the same whether the first transfer or the others took effect. */
+    @Test
+    void when_unknownTransfersCouldHideALoss_then_theVerdictIsInconclusive() {
+        transfer(Type.OK, 0, 1, 5);
+        transfer(Type.INFO, 0, 1, 2);
+        transfer(Type.INFO, 0, 1, 3);
+        balances("read-final", 95, 105);
+        Finding finding = HistoryChecks.noLostTransfers(events, 2, 100);
+        assertThat(finding.outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(finding.detail()).contains("5 from account 0 to account 1", "max_transfer");
+
+        balances("read-final", 93, 107);
+        assertThat(HistoryChecks.noLostTransfers(events, 2, 100).outcome()).isEqualTo(Outcome.HELD);
+    }
+
+    /** Either both took effect, or neither. */
+    @Test
+    void when_anUnknownTransferUndoesAnAcknowledgedOne_then_theVerdictIsInconclusive() {
+        transfer(Type.OK, 0, 1, 5);
+        transfer(Type.INFO, 1, 0, 5);
+        balances("read-final", 100, 100);
+        assertThat(HistoryChecks.noLostTransfers(events, 2, 100).outcome())
+                .isEqualTo(Outcome.UNKNOWN);
+    }
+
     @Test
     void when_aTransferIsAcknowledgedAfterTheEndWasAskedFor_then_itMayShowOrNot() {
         for (long moved : new long[] {5, 12}) {

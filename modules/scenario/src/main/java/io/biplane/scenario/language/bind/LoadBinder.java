@@ -20,6 +20,12 @@ final class LoadBinder {
     /** Operations per second of an open load that names no rate. Our choice. */
     private static final double DEFAULT_RATE = 100;
 
+    /**
+     * Operations per second of an open load at most. Each one is generated and kept whether or not
+     * the cluster keeps up. Our choice: far more than a simulated cluster serves.
+     */
+    private static final long OPEN_RATE_MAX = 1_000_000;
+
     private final Known known;
     private final long horizonNanos;
 
@@ -106,7 +112,10 @@ final class LoadBinder {
                                 fields.value(WorkloadKeys.READ_PERCENT),
                                 fields.value(WorkloadKeys.SPAN_PERCENT),
                                 fields.value(WorkloadKeys.STATEMENTS)));
-            case BANK -> new WorkloadSpec.Bank(fields.value(WorkloadKeys.ACCOUNTS));
+            case BANK ->
+                new WorkloadSpec.Bank(
+                        fields.value(WorkloadKeys.ACCOUNTS),
+                        fields.value(WorkloadKeys.MAX_TRANSFER));
             case RECORDS ->
                 new WorkloadSpec.Records(
                         fields.value(WorkloadKeys.ROWS),
@@ -145,6 +154,15 @@ final class LoadBinder {
                                 fields.position(LoadKeys.RATE),
                                 Problem.Kind.MEANING,
                                 "a rate of 0/s gives no load"));
+        if (fields.value(LoadKeys.MODEL) == Arrivals.Model.OPEN
+                && fields.optional(LoadKeys.RATE).orElse(DEFAULT_RATE) > OPEN_RATE_MAX) {
+            known.context()
+                    .report(
+                            fields.position(LoadKeys.RATE),
+                            Problem.Kind.MEANING,
+                            "the rate of an open load is limited to " + OPEN_RATE_MAX + "/s",
+                            "lower it, or set model: closed to send as fast as the cluster answers");
+        }
     }
 
     private void checkTimeout(Fields fields) {

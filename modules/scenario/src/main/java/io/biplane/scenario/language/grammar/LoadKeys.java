@@ -53,7 +53,7 @@ public final class LoadKeys {
     public static final SchemaKey<Double> RATE = optional(
             "rate",
             new Drawable<>(Quantities.RATE),
-            "Operations due per second over all clients; 100/s by default in the open model. In "
+            "Operations due per second over all clients; 100/s by default in the open model, and 1000000/s at most. In "
                     + "the closed model an upper limit, of which each client keeps its share.");
     public static final SchemaKey<Long> FROM = defaulted(
             "from",

@@ -44,6 +44,12 @@ public final class WorkloadKeys {
             new Drawable<>(Quantities.count("account-count", 2, 1_000_000)),
             "100",
             "Accounts. All lie in the middle range of the table, as a transfer keeps to one (bank).");
+    public static final SchemaKey<Integer> MAX_TRANSFER = defaulted(
+            "max_transfer",
+            new Drawable<>(Quantities.count("transfer-amount", 1, 1_000_000_000)),
+            "5",
+            "Largest amount of a transfer; each account starts with 200 times as much. With a large value, such as 1000000, transfers differ, "
+                    + "so that no_lost_writes can tell a lost transfer from those of unknown outcome (bank).");
     public static final SchemaKey<Integer> ROWS = defaulted(
             "rows",
             new Drawable<>(Quantities.count("row-count", 2, 10_000)),
@@ -94,6 +100,7 @@ public final class WorkloadKeys {
             KEYS,
             VALUE_BYTES,
             ACCOUNTS,
+            MAX_TRANSFER,
             ROWS,
             SECONDARY_INDEX,
             SCHEMA_CHANGE_PERCENT,
@@ -121,7 +128,7 @@ public final class WorkloadKeys {
     private static List<SchemaKey<?>> of(WorkloadSpec.Kind kind) {
         return switch (kind) {
             case KV -> List.of(READ_PERCENT, SPAN_PERCENT, STATEMENTS, KEYS, VALUE_BYTES);
-            case BANK -> List.of(ACCOUNTS);
+            case BANK -> List.of(ACCOUNTS, MAX_TRANSFER);
             case RECORDS -> List.of(READ_PERCENT, ROWS, SECONDARY_INDEX, SCHEMA_CHANGE_PERCENT);
             case APPEND -> List.of(LISTS, MAX_TXN_LENGTH, MAX_WRITES_PER_KEY, THINK);
             case OWN -> List.of();

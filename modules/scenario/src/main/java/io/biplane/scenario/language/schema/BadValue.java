@@ -32,6 +32,11 @@ public final class BadValue extends Exception {
         return new BadValue(Problem.Kind.MEANING, message, Optional.empty());
     }
 
+    /** As {@link #meaning(String)}, with a fix. */
+    public static BadValue meaning(String message, String remedy) {
+        return new BadValue(Problem.Kind.MEANING, message, Optional.of(remedy));
+    }
+
     Problem.Kind kind() {
         return kind;
     }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads one YAML document into a {@link Tree}. One instance a file. */
 public final class TreeReader {
@@ -28,11 +29,16 @@ public final class TreeReader {
     private static final String TOO_DEEP =
             "nested more than " + DEPTH_MAX + " levels deep, or an anchor holds itself";
 
-    private static final class TooDeep extends RuntimeException {
+    /** Values that aliases may add to a document. Our choice: far more than a scenario has. */
+    private static final int ALIASED_VALUES_MAX = 100_000;
+
+    /** The document would be too deep or too large to expand. */
+    private static final class TooLarge extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final transient SourcePosition position;
 
-        TooDeep(SourcePosition position) {
+        TooLarge(SourcePosition position, String message) {
+            super(message);
             this.position = position;
         }
     }
@@ -40,11 +46,19 @@ public final class TreeReader {
     private final String file;
     private final List<String> lines;
     private final List<Problem> problems;
+    /** Values that may still be converted. Without aliases each takes a character of the text. */
+    private long valuesLeft;
+    /** The top-level key that is being converted. An alias has no position of its own. */
+    private SourcePosition section;
+
+    private boolean hasUnicodeSpace;
 
     private TreeReader(String file, String text, List<Problem> problems) {
         this.file = file;
         this.lines = text.lines().toList();
         this.problems = problems;
+        this.valuesLeft = (long) text.length() + ALIASED_VALUES_MAX;
+        this.section = position(1, 1);
     }
 
     /**
@@ -71,9 +85,11 @@ public final class TreeReader {
                         "it has to begin with 'scenario: <title>'");
                 return Optional.empty();
             }
-            return Optional.of(convert(root.get(), 0));
-        } catch (TooDeep deep) {
-            report(deep.position, TOO_DEEP, "");
+            Tree tree = convert(root.get(), 0);
+            // The structure is not the intended one, so other problems would mislead.
+            return hasUnicodeSpace ? Optional.empty() : Optional.of(tree);
+        } catch (TooLarge large) {
+            report(large.position, large.getMessage(), "");
         } catch (StackOverflowError inParser) {
             report(position(1, 1), TOO_DEEP, "");
         } catch (MarkedYamlEngineException notYaml) {
@@ -91,9 +107,16 @@ public final class TreeReader {
         SourcePosition position = position(node.getStartMark());
         if (depth > DEPTH_MAX) {
             // No further: an anchor that holds itself twice has a million million items by now.
-            throw new TooDeep(position);
+            throw new TooLarge(position, TOO_DEEP);
+        }
+        if (--valuesLeft < 0) {
+            throw new TooLarge(
+                    section,
+                    "aliases expand to more than " + ALIASED_VALUES_MAX
+                            + " values; nest fewer of them");
         }
         if (node instanceof ScalarNode scalar) {
+            checkSpaces(scalar, false);
             return new Tree.Scalar(
                     scalar.getValue(), scalar.getScalarStyle() == ScalarStyle.PLAIN, position);
         }
@@ -113,6 +136,10 @@ public final class TreeReader {
                 report(keyPosition, "a key has to be a word, not a list or a mapping", "");
                 continue;
             }
+            checkSpaces(keyNode, true);
+            if (depth == 0) {
+                section = keyPosition;
+            }
             Tree.Scalar key = new Tree.Scalar(
                     keyNode.getValue(), keyNode.getScalarStyle() == ScalarStyle.PLAIN, keyPosition);
             Tree.Entry entry = new Tree.Entry(key, convert(tuple.getValueNode(), depth + 1));
@@ -128,8 +155,28 @@ public final class TreeReader {
         return new Tree.Mapping(new ArrayList<>(entries.values()), position);
     }
 
+    /** YAML reads a no-break space as part of a word, so a key that has one may still parse. */
+    private void checkSpaces(ScalarNode scalar, boolean isKey) {
+        SourcePosition start = position(scalar.getStartMark());
+        if (scalar.getScalarStyle() == ScalarStyle.PLAIN
+                && (isKey || start.snippet().substring(0, offset(start)).isBlank())) {
+            Optional<Problem> space = UnicodeSpaces.inWord(start, scalar.getValue());
+            space.ifPresent(problems::add);
+            hasUnicodeSpace |= space.isPresent();
+        }
+    }
+
     private void reportSyntax(MarkedYamlEngineException error) {
         SourcePosition position = error.getProblemMark().map(this::position).orElse(position(1, 1));
+        // The parser notices such a space only at the next key.
+        Optional<Problem> space = IntStream.rangeClosed(1, Math.min(position.line(), lines.size()))
+                .mapToObj(line -> UnicodeSpaces.inLine(position(line, 1)))
+                .flatMap(Optional::stream)
+                .findFirst();
+        if (space.isPresent()) {
+            problems.add(space.get());
+            return;
+        }
         String problem = firstLine(String.valueOf(error.getProblem()));
         if (problem.equals("but found another document")) {
             report(

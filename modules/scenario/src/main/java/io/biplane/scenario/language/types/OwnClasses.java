@@ -8,6 +8,7 @@ import io.biplane.scenario.model.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Classes of the user's, whose names stand where a word of the language may. */
@@ -47,14 +48,18 @@ public final class OwnClasses {
                             if (words.containsKey(text)) {
                                 return words.get(text);
                             }
-                            if (text.matches(NAME)) {
+                            boolean isClassName = text.matches(NAME);
+                            if (isClassName && !words.containsKey(text.toLowerCase(Locale.ROOT))) {
                                 return new Workload(WorkloadSpec.Kind.OWN, text);
                             }
-                            throw BadValue.shape(
-                                    "unknown workload '" + text + "'"
-                                            + Suggestion.hint(text, words.keySet()),
-                                    "known: " + String.join(", ", words.keySet())
-                                            + "; or a class of your own, with its package");
+                            String message = "unknown workload '" + text + "'"
+                                    + Suggestion.hint(text, words.keySet());
+                            String fix = "known: " + String.join(", ", words.keySet())
+                                    + "; or a class of your own, with its package";
+                            // The JSON Schema accepts any class name, KV too.
+                            throw isClassName
+                                    ? BadValue.meaning(message, fix)
+                                    : BadValue.shape(message, fix);
                         })
                 .withSchema(schema);
     }
