@@ -33,6 +33,7 @@ public final class GroupInvariants {
     public GroupInvariants(BiPredicate<Payload, Payload> same) {
         checks = new SafetyCheck[] {
             new ElectionSafety(),
+            new ElectionRestriction(),
             new LeaderAppendOnly(),
             new LogMatching(same),
             new LeaderCompleteness(),

@@ -122,10 +122,43 @@ class BrokenPropertyTest {
     @Test
     void when_aLeaderLacksACommittedEntry_then_leaderCompletenessTrips() {
         commitOne();
-        for (RaftObserver replica : replicas) {
-            replica.termOrVoteChanged(2, ReplicaId.of(3));
-        }
+        r(3).termOrVoteChanged(2, ReplicaId.of(3));
         trips("LeaderCompleteness", () -> r(3).elected(2));
+    }
+
+    @Test
+    void when_aVoteGoesToAShorterLog_then_electionRestrictionTrips() {
+        commitOne();
+        r(3).termOrVoteChanged(2, ReplicaId.of(3));
+        trips("ElectionRestriction", () -> r(2).termOrVoteChanged(2, ReplicaId.of(3)));
+    }
+
+    /** Nothing is committed, so leader completeness would not notice. */
+    @Test
+    void when_aVoteGoesToALongerLogOfAnOlderTerm_then_electionRestrictionTrips() {
+        elect(1, 1);
+        r(1).appended(entry(1, 1));
+        r(1).appended(entry(1, 2));
+        r(1).steppedDown(1);
+        r(2).termOrVoteChanged(2, ReplicaId.of(2));
+        r(3).termOrVoteChanged(2, ReplicaId.of(2));
+        r(2).elected(2);
+        r(2).appended(entry(2, 1));
+        r(3).appended(entry(2, 1));
+        r(1).termOrVoteChanged(3, ReplicaId.of(1));
+        trips("ElectionRestriction", () -> r(3).termOrVoteChanged(3, ReplicaId.of(1)));
+    }
+
+    @Test
+    void when_aVoteArrivesLate_then_theLogAtTheCandidacyCounts() {
+        elect(1, 1);
+        r(1).appended(entry(1, 1));
+        r(2).appended(entry(1, 1));
+        r(1).steppedDown(1);
+        r(1).termOrVoteChanged(2, ReplicaId.of(1));
+        r(1).termOrVoteChanged(3, ReplicaId.NONE);
+        r(1).truncated(1);
+        assertThatCode(() -> r(2).termOrVoteChanged(2, ReplicaId.of(1))).doesNotThrowAnyException();
     }
 
     @Test

@@ -21,7 +21,7 @@ class PlantedBugTest {
     @ParameterizedTest
     @CsvSource({
         "VOTE_TWICE_IN_A_TERM, TermsNeverFall",
-        "VOTE_WITHOUT_LOG_CHECK, LeaderCompleteness",
+        "VOTE_WITHOUT_LOG_CHECK, ElectionRestriction",
         "COMMIT_OLDER_TERMS_BY_COUNTING, DurableBeforeCommitted",
         "ACKNOWLEDGE_BEFORE_DURABLE, PromisesAreDurable",
         "COUNT_SELF_BEFORE_DURABLE, DurableBeforeCommitted",
