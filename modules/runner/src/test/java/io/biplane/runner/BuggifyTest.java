@@ -88,6 +88,28 @@ class BuggifyTest {
                 .allMatch(bound -> bound.outcome() == Outcome.HELD);
     }
 
+    /** A holder that did not recover from a failed transfer would never finish its drain. */
+    @Test
+    void a_drain_moves_every_lease_though_some_transfers_fail() throws Exception {
+        VariantResult result = run("""
+                scenario: transfers that fail
+                horizon: 15s
+                warmup: 0s
+                clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 30 } } } }
+                load: { kv: { workload: kv, clients: 3, rate: 20/s } }
+                timeline: [{ at: 500ms, id: leave, drain: { node: n1 } }]
+                expect:
+                  always: [no_lost_writes(kv)]
+                  during leave: { duration: < 14s }
+                  overall: { kv.max: < 2s }
+                buggify: lease.transfer_fails
+                """, 1, Driver.TO_HORIZON);
+        assertThat(result.course().buggified().get("lease.transfer_fails")).isPositive();
+        assertThat(result.findings().thresholds())
+                .allMatch(bound -> bound.outcome() == Outcome.HELD);
+        assertThat(result.findings().checks()).allMatch(check -> check.outcome() == Outcome.HELD);
+    }
+
     @Test
     void a_run_with_them_repeats() throws Exception {
         assertThat(run(3).trace()).isEqualTo(run(3).trace());

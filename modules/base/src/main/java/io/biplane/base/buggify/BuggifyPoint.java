@@ -25,6 +25,10 @@ public enum BuggifyPoint {
 
     // Leases and liveness
     LEASE_MOVES("lease.moves", 0.05, "a holder hands its lease to another replica unasked"),
+    LEASE_TRANSFER_FAILS(
+            "lease.transfer_fails",
+            0.2,
+            "a holder gives its lease up, and the transfer's proposal is dropped"),
     LEASE_RENEWED_LATE(
             "lease.renewed_late", 0.9, "a holder that might renew its lease waits a little longer"),
     LIVENESS_BEAT_SKIPPED("liveness.beat_skipped", 0.03, "a node leaves one heartbeat out"),
@@ -95,6 +99,7 @@ public enum BuggifyPoint {
     public boolean isDisruptive() {
         return this == RAFT_CAMPAIGN
                 || this == LEASE_MOVES
+                || this == LEASE_TRANSFER_FAILS
                 || this == LEASE_RENEWED_LATE
                 || this == LIVENESS_BEAT_SKIPPED
                 || this == SUPPORT_ASKED_LATE;

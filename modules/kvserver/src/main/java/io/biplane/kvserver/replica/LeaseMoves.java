@@ -270,6 +270,12 @@ final class LeaseMoves {
         if (obstacle.isEmpty() && !isProposing) {
             group.core().wake(context.nowNanos());
             Optional<Lease> next = leasing.handOver(to, readSummary);
+            if (next.isPresent() && Buggify.at(BuggifyPoint.LEASE_TRANSFER_FAILS)) {
+                end();
+                look();
+                refuse(to, "the transfer's proposal was dropped");
+                return;
+            }
             if (next.isPresent()) {
                 propose(next.get());
                 return;

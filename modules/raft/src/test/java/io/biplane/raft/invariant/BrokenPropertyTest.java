@@ -206,7 +206,9 @@ class BrokenPropertyTest {
         r(3).appended(entry(1, 1));
         r(2).steppedDown(1);
         r(2).truncated(1);
-        elect(1, 2);
+        r(1).termOrVoteChanged(2, ReplicaId.of(1));
+        r(2).termOrVoteChanged(2, ReplicaId.of(1));
+        r(1).elected(2);
         r(1).appended(entry(2, 1));
         r(2).appended(entry(2, 1));
         durable(1, 2, 1);

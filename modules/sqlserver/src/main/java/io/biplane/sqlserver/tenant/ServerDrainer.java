@@ -81,6 +81,10 @@ final class ServerDrainer {
                             + " ends sessions before its limit");
             hands.tellSessions(new SessionProtocol.End("57P01", "server is shutting down"));
         }
+        Invariant.check(
+                !after.isDone() || hands.sessions() == 0,
+                () -> "a drain of " + state.name() + " on " + setup.node()
+                        + " is done, and leaves a SQL session open");
         hands.report(after.phase(), hands.sessions());
         return after.isDone();
     }

@@ -8,6 +8,7 @@ import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.invariant.Invariant;
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.DeviceSpec;
 import io.biplane.kernel.sim.Host;
@@ -128,6 +129,9 @@ public final class SimCluster {
                 && nodes.containsKey(changed.host())
                 && changed.change() instanceof NodeChange.DrainDone done) {
             invariants.drained(done.node());
+            Invariant.check(
+                    observer.view(changed.host()).sessions == 0,
+                    () -> done.node() + " has drained, and has a SQL session open");
         }
     }
 

@@ -1,12 +1,14 @@
 package io.biplane.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.drain.DrainOutcome;
+import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 
 import org.junit.jupiter.api.Test;
@@ -233,6 +235,22 @@ class DrainTest {
             assertThat(client.connect("n3", "main")).isInstanceOf(ConnectProtocol.Connected.class);
             assertThat(client.health("n3", "").status()).isEqualTo(200);
             assertThat(test.cluster.node("n3").isDraining()).isFalse();
+        }
+    }
+
+    /** The session is reported open, and no server knows it, as if one had lost track of it. */
+    @Test
+    void when_aSessionOutlivesADrain_then_theRunStops() {
+        try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
+            test.cluster
+                    .node("n3")
+                    .host()
+                    .services()
+                    .orElseThrow()
+                    .emit(new SqlServerChange.SessionOpened("main", "forgotten"));
+            Terminal terminal = drain(test, "n3", DrainOptions.DEFAULT);
+            assertThatThrownBy(() -> test.runUntil(() -> !terminal.outcomes.isEmpty(), 60))
+                    .hasMessageContaining("n3 has drained, and has a SQL session open");
         }
     }
 }
