@@ -4,13 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
-import io.biplane.kvserver.truth.StackElections;
-import io.biplane.kvserver.truth.StackOutages;
+import io.biplane.kvserver.truth.StackTruth;
 import io.biplane.raft.config.PlantedBug;
 import io.biplane.raft.truth.Truth;
 import io.biplane.raft.truth.TruthOptions;
 import io.biplane.raft.truth.TruthReport;
-import io.biplane.raft.truth.TruthTable;
 import io.biplane.report.export.JsonText;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.ExitCode;
@@ -20,8 +18,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code biplane truth}: published curves and closed forms, measured beside published. */
@@ -58,11 +54,8 @@ final class TruthCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         TruthOptions options = TruthOptions.defaults().withSeed(seed).with(bug);
-        List<TruthTable> tables = new ArrayList<>(Truth.tables(options));
-        tables.add(StackElections.table(options));
-        tables.add(StackOutages.table(options));
         TruthProgress progress = new TruthProgress(environment);
-        TruthReport report = Truth.run(options, tables, progress);
+        TruthReport report = Truth.run(options, StackTruth.tables(options), progress);
         progress.end();
         environment
                 .out()

@@ -30,7 +30,6 @@ import io.biplane.storage.journal.PersistencePlugins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Three nodes with the key-value layer, fixed delays and free CPU, one range of which is watched.
@@ -170,11 +169,19 @@ final class StackCluster implements AutoCloseable {
     }
 
     /**
+     * The time that a range had no leaseholder.
+     *
+     * @param splitVotes terms that passed without a leader
+     */
+    record Outage(long nanos, long splitVotes) {}
+
+    /**
      * Cuts a node's power, and runs on until another has the watched range's lease.
      *
-     * @return nanoseconds that took; empty if it takes longer than {@code patienceNanos}
+     * @return empty if it takes longer than {@code patienceNanos}
      */
-    OptionalLong outage(NodeId victim, long patienceNanos) {
+    Optional<Outage> outage(NodeId victim, long patienceNanos) {
+        long termBefore = witness.electedTerm();
         long deathAtNanos = simulation.nowNanos();
         simulation.host(victim.toString()).powerOff();
         long limitNanos = deathAtNanos + patienceNanos;
@@ -182,8 +189,10 @@ final class StackCluster implements AutoCloseable {
             simulation.step();
         }
         return witness.leasedAtNanos() < deathAtNanos
-                ? OptionalLong.empty()
-                : OptionalLong.of(witness.leasedAtNanos() - deathAtNanos);
+                ? Optional.empty()
+                : Optional.of(new Outage(
+                        witness.leasedAtNanos() - deathAtNanos,
+                        witness.electedTerm() - termBefore - 1));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kvserver.truth.StackCluster.Outage;
 import io.biplane.raft.truth.Batch;
 import io.biplane.raft.truth.SilenceDistribution;
 import io.biplane.raft.truth.TruthOptions;
@@ -15,7 +16,8 @@ import io.biplane.raft.truth.TruthTable.Cell;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.function.DoubleUnaryOperator;
 
 /**
@@ -27,6 +29,10 @@ import java.util.function.DoubleUnaryOperator;
  * distribution. Whichever is later counts: the ages are independent, so the chances multiply. A
  * leader lease ends when a new leader is elected. What follows takes a few round trips and syncs of
  * fixed length: {@code after}.
+ *
+ * <p>The closed forms assume that the first election succeeds. If both survivors time out within
+ * one network delay, each grants the other's pre-vote and the vote splits. The share of such runs
+ * has a gate of its own, and each split vote may add one election timeout to the longest outage.
  */
 public final class StackOutages {
     private static final double SECOND = 1e9;
@@ -35,6 +41,12 @@ public final class StackOutages {
     private static final Key WATCHED = TenantKeys.index(TenantId.SYSTEM, 104, 1);
     /** The leaseholder serves neither addresses nor liveness records: its death is one outage. */
     private static final List<NodeId> NODES = List.of(new NodeId(3), new NodeId(1), new NodeId(2));
+
+    /** The chance that two timeouts, each uniform over 2 s, end within one network delay. */
+    private static final double SPLIT_SHARE = 1 - (1 - LATENCY / 2) * (1 - LATENCY / 2);
+
+    /** From one candidacy to the next at most: the longest timeout, and a pre-vote. */
+    private static final double SPLIT_SECONDS_MAX = 4 + 2 * LATENCY;
 
     private static final long CUT_AT_NANOS = 12_000_000_000L;
     private static final long PATIENCE_NANOS = 60_000_000_000L;
@@ -48,7 +60,7 @@ public final class StackOutages {
      * @param least shortest outage, s
      * @param most longest outage, s
      */
-    private record Kind(
+    record Kind(
             String name,
             ClusterVersion version,
             DoubleUnaryOperator outage,
@@ -56,7 +68,7 @@ public final class StackOutages {
             double most) {}
 
     private static final Kind EPOCH = epoch();
-    private static final Kind LEADER = leader();
+    static final Kind LEADER = leader();
 
     private static Kind epoch() {
         // The epoch is raised: a round trip to the liveness range's leaseholder, which replicates
@@ -108,38 +120,78 @@ public final class StackOutages {
         return new TruthTable(
                 cells,
                 List.of("T5: 'outage' is how long a range has no leaseholder, one cluster a seed, "
-                        + "cut at the same instant"));
+                        + "cut at the same instant; 'longest' is of runs without a split vote, and "
+                        + "'less splits' of all runs, less one election timeout per split vote"));
     }
 
     private static List<Row> rows(TruthOptions options, Kind kind, boolean drawsPhases) {
-        int seeds = options.sizes().kills();
-        long[] next = {options.seed() * 1_000_003};
         StackCluster.Setting setting = new StackCluster.Setting(
                 WATCHED, NODES, kind.version(), options.plantedBug(), drawsPhases);
-        Batch outages = Batch.of(seeds, () -> seconds(next[0]++, setting));
+        List<Outage> outages = new ArrayList<>();
+        for (int i = 0; i < options.sizes().kills(); i++) {
+            Optional<Outage> outage = outage(options.seed() * 1_000_003 + i, setting);
+            if (outage.isEmpty()) {
+                return rows(kind, List.of());
+            }
+            outages.add(outage.get());
+        }
+        return rows(kind, outages);
+    }
+
+    /** @param outages empty if one did not end, which fails every row */
+    static List<Row> rows(Kind kind, List<Outage> outages) {
+        int seeds = Math.max(1, outages.size());
+        List<Outage> firstTries =
+                outages.stream().filter(one -> one.splitVotes() == 0).toList();
+        Batch all = seconds(outages, 0);
+        double splitShare =
+                all.isEndless() ? Batch.ENDLESS : 1 - (double) firstTries.size() / seeds;
         String prefix = "outage, " + kind.name() + ", ";
-        double middle = (kind.least() + kind.most()) / 2;
         return List.of(
                 Row.gate(
                         "T5",
                         prefix + "distance",
                         "",
-                        new Comparison(outages.distance(kind.outage()), 0),
+                        new Comparison(all.distance(kind.outage()), 0),
                         Batch.distanceAllowed(seeds)),
-                within(prefix + "shortest", outages.least(), middle, kind),
-                within(prefix + "longest", outages.quantile(1 - 0.5 / seeds), middle, kind));
+                within(prefix + "shortest", all.least(), kind),
+                within(prefix + "longest", most(seconds(firstTries, 0)), kind),
+                Row.gate(
+                        "T5",
+                        prefix + "split votes",
+                        "",
+                        new Comparison(splitShare, SPLIT_SHARE),
+                        Batch.shareAllowed(SPLIT_SHARE, seeds)),
+                within(
+                        prefix + "longest less splits",
+                        most(seconds(outages, SPLIT_SECONDS_MAX)),
+                        kind));
+    }
+
+    /** The outages' lengths, each less {@code perSplit} seconds for each of its split votes. */
+    private static Batch seconds(List<Outage> outages, double perSplit) {
+        PrimitiveIterator.OfDouble each = outages.stream()
+                .mapToDouble(one -> one.nanos() / SECOND - one.splitVotes() * perSplit)
+                .iterator();
+        return Batch.of(
+                Math.max(1, outages.size()),
+                () -> each.hasNext() ? each.nextDouble() : Batch.ENDLESS);
+    }
+
+    private static double most(Batch batch) {
+        return batch.quantile(1 - 0.5 / batch.size());
     }
 
     /** Holds a value between the kind's shortest and longest outage. */
-    private static Row within(String name, double value, double middle, Kind kind) {
+    private static Row within(String name, double value, Kind kind) {
+        double middle = (kind.least() + kind.most()) / 2;
         return Row.gate("T5", name, "s", new Comparison(value, middle), kind.most() - middle);
     }
 
-    private static double seconds(long seed, StackCluster.Setting setting) {
+    private static Optional<Outage> outage(long seed, StackCluster.Setting setting) {
         try (StackCluster cluster = new StackCluster(seed, setting)) {
             cluster.run(CUT_AT_NANOS);
-            OptionalLong nanos = cluster.outage(NODES.get(0), PATIENCE_NANOS);
-            return nanos.isPresent() ? nanos.getAsLong() / SECOND : Batch.ENDLESS;
+            return cluster.outage(NODES.get(0), PATIENCE_NANOS);
         }
     }
 }

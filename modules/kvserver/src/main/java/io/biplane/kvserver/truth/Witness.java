@@ -26,6 +26,7 @@ final class Witness implements ReplicaObserver {
     private Optional<NodeId> leader = Optional.empty();
 
     private long electedAtNanos;
+    private long electedTerm;
     /** When each range's lease was last taken. */
     private final TreeMap<RangeId, Long> leasedAtNanos = new TreeMap<>();
     /** When each node last stood for election. */
@@ -67,6 +68,7 @@ final class Witness implements ReplicaObserver {
         public void elected(long term) {
             leader = Optional.of(node);
             electedAtNanos = nowNanos.getAsLong();
+            electedTerm = term;
         }
     }
 
@@ -107,6 +109,11 @@ final class Witness implements ReplicaObserver {
 
     Optional<NodeId> leader() {
         return leader;
+    }
+
+    /** The term of the last election that was won. */
+    long electedTerm() {
+        return electedTerm;
     }
 
     long electedAtNanos() {
