@@ -13,6 +13,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- These repeat chaos-test with another JUnit or another scenario; -Pthorough builds them. -->
+    <examples.skipped>(junit-.*|outage-as-test).pom.xml</examples.skipped>
   </properties>
 
   <dependencies>
@@ -53,6 +55,7 @@
           <cloneProjectsTo>${project.build.directory}/projects</cloneProjectsTo>
           <pomIncludes><pomInclude>*/pom.xml</pomInclude></pomIncludes>
           <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
+          <pomExcludes><pomExclude>%regex[${examples.skipped}]</pomExclude></pomExcludes>
           <settingsFile>settings.xml</settingsFile>
           <goals><goal>test</goal></goals>
           <!-- Neither Maven nor tests run for long enough to be worth more. -->
@@ -72,4 +75,11 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>thorough</id>
+      <properties><examples.skipped>none</examples.skipped></properties>
+    </profile>
+  </profiles>
 </project>

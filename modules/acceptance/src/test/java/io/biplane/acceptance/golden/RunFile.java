@@ -62,7 +62,7 @@ record RunFile(String name, List<String> head, List<String> scenario, List<Strin
                 List.copyOf(lines.subList(rule + 1, lines.size())));
     }
 
-    /** Whether it takes over a second of a processor, and is left to the slow tests. */
+    /** Whether it is left to the slow tests, because it is long or a variation of another. */
     boolean isSlow() {
         return head.contains("slow");
     }

@@ -9,7 +9,7 @@
  * wording                              compare the text of causes too; optional
  * exact                                compare times and counts too; optional
  * seed 69                              that with which a swarm found something; optional
- * slow                                 over a second long: runs with -Pthorough; optional
+ * slow                                 long, or repeats another: -Pthorough; optional
  * plant 2s lose_syncs                  a fault the language has no verb for; optional
  *
  * scenario: at most 25 lines, on heap storage
