@@ -6,9 +6,9 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sqlserver.change.UsersRead;
-import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.record.UserRow;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -53,18 +53,20 @@ public final class UserDirectory {
         });
         roles.computeIfAbsent(UserRecord.ROOT, name -> new TreeSet<>()).add(UserRecord.ADMIN);
         TreeMap<String, UserRecord> directory = new TreeMap<>();
-        directory.put(UserRecord.ADMIN, user(UserRecord.ADMIN, UserRecord.NO_LOGIN, roles));
+        directory.put(
+                UserRecord.ADMIN,
+                user(UserRecord.ADMIN, new UserRow(UserRecord.NO_LOGIN, ""), roles));
         for (ScanPage.Pair row : users) {
             String name = SystemTables.userOf(tenant, row.key());
-            directory.put(name, user(name, RowCodec.decodeOne(row.value()), roles));
+            directory.put(name, user(name, UserRow.decode(row.value()), roles));
         }
         return directory;
     }
 
     private static UserRecord user(
-            String name, String credential, TreeMap<String, TreeSet<String>> granted) {
+            String name, UserRow row, TreeMap<String, TreeSet<String>> granted) {
         List<String> memberOf = List.copyOf(granted.getOrDefault(name, new TreeSet<>()));
-        return new UserRecord(name, credential, memberOf, closure(granted, name));
+        return new UserRecord(name, row.id(), row.credential(), memberOf, closure(granted, name));
     }
 
     /** All roles that a member belongs to, directly or through others. */

@@ -17,6 +17,7 @@ import io.biplane.sqlserver.cost.LoginCosts;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.record.UserRow;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,13 @@ final class UserStatements {
                     name.position());
         }
         UserRecord plain = new UserRecord(name.text(), UserRecord.NO_PASSWORD, List.of());
-        put(context, rows, name.text(), credential(context, create.options(), plain));
+        String id =
+                Long.toHexString(context.server().services().random("user-ids").nextLong());
+        put(
+                context,
+                rows,
+                name.text(),
+                new UserRow(credential(context, create.options(), plain), id));
     }
 
     private static void alter(
@@ -138,7 +145,7 @@ final class UserStatements {
                     alter.name().position());
         }
         String credential = credential(context, alter.options(), user.get());
-        put(context, rows, user.get().name(), credential);
+        put(context, rows, user.get().name(), new UserRow(credential, user.get().id()));
     }
 
     private static Optional<UserRecord> find(
@@ -153,9 +160,8 @@ final class UserStatements {
         return Optional.ofNullable(user);
     }
 
-    private static void put(
-            ControlContext context, KvTransaction rows, String name, String credential) {
-        rows.put(SystemTables.user(context.server().tenant(), name), RowCodec.encode(credential));
+    private static void put(ControlContext context, KvTransaction rows, String name, UserRow row) {
+        rows.put(SystemTables.user(context.server().tenant(), name), row.encode());
     }
 
     /** What the options do not speak of stays as it was. */

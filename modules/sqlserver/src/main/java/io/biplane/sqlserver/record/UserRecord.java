@@ -5,12 +5,13 @@ import java.util.List;
 /**
  * A user or role of a virtual cluster.
  *
+ * @param id distinguishes it from earlier and later users of the same name; empty for built-in ones
  * @param credential what proves it: the text of a verifier, or one of the words below
  * @param memberOf roles that it was granted, by name
  * @param roles these, and all that they belong to in turn
  */
 public record UserRecord(
-        String name, String credential, List<String> memberOf, List<String> roles) {
+        String name, String id, String credential, List<String> memberOf, List<String> roles) {
     /** Nothing has to be proven: {@code root}, until it has a password. */
     public static final String TRUSTED = "";
     /** It has no password, so nobody can log in as it. */
@@ -31,7 +32,7 @@ public record UserRecord(
 
     /** One whose roles belong to no others. */
     public UserRecord(String name, String credential, List<String> memberOf) {
-        this(name, credential, memberOf, memberOf);
+        this(name, "", credential, memberOf, memberOf);
     }
 
     public boolean canLogin() {

@@ -155,17 +155,22 @@ final class ClientSessions {
         Predicate<Map<String, UserRecord>> holds = users ->
                 asked(users, admit.connect().user(), admit.isLocal()).equals(admit.proven());
         if (holds.test(state.users().directory())) {
-            open(admit.connect());
+            open(admit.connect(), idOf(admit, state.users().directory()));
             return;
         }
         // A server that has started since may not know its users yet.
         withUsers(admit, users -> {
             if (holds.test(users)) {
-                open(admit.connect());
+                open(admit.connect(), idOf(admit, users));
             } else {
                 refuseUnproven(admit.connect());
             }
         });
+    }
+
+    private static Optional<String> idOf(
+            ConnectProtocol.Admit admit, Map<String, UserRecord> users) {
+        return Optional.ofNullable(users.get(admit.connect().user())).map(UserRecord::id);
     }
 
     private static void refuseUnproven(ConnectProtocol.Connect connect) {
@@ -221,7 +226,7 @@ final class ClientSessions {
         if (!connect.password().isEmpty()) {
             setup.services().charge(setup.costs().login().passwordNanos());
         }
-        open(connect);
+        open(connect, Optional.empty());
     }
 
     private boolean isTurnedAway(ConnectProtocol.ToServer request) {
@@ -232,7 +237,7 @@ final class ClientSessions {
         return isDraining;
     }
 
-    private void open(ConnectProtocol.Connect connect) {
+    private void open(ConnectProtocol.Connect connect, Optional<String> userId) {
         // A drain may have told its sessions while the user was read; it would not tell this one.
         if (isTurnedAway(connect)) {
             return;
@@ -250,7 +255,7 @@ final class ClientSessions {
         SessionActor.Client client = new SessionActor.Client(
                 connect.clientName(),
                 connect.user(),
-                sessionUsers.opened(id, connect.user()),
+                sessionUsers.opened(id, connect.user(), userId),
                 connect.events(),
                 session -> connect.replyTo()
                         .tell(new ConnectProtocol.Connected(

@@ -7,15 +7,16 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
-import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.record.UserRow;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -46,8 +47,19 @@ final class SessionUsers {
         private final String user;
         private Status status = Status.UNCONFIRMED;
 
-        Login(String user) {
+        /** Empty until the first read, if the login did not read the id. */
+        private Optional<String> id;
+
+        Login(String user, Optional<String> id) {
             this.user = user;
+            this.id = id;
+        }
+
+        /** Whether the row is that of this session's user, and not of a later one of its name. */
+        boolean isIn(KvResponse response) {
+            Optional<String> found = row(response).map(UserRow::id);
+            id = id.or(() -> found);
+            return found.isPresent() && found.equals(id);
         }
 
         Promise<Boolean> check(KvPort kv) {
@@ -61,7 +73,7 @@ final class SessionUsers {
                 if (!(reply instanceof BatchReply.Ok ok)) {
                     return Promise.failed(KvPort.errorOf(reply));
                 }
-                return exists(ok.responses().get(0))
+                return isIn(ok.responses().get(0))
                         ? Promise.ready(true)
                         : Promise.failed(dropped());
             });
@@ -88,12 +100,11 @@ final class SessionUsers {
         /** @param responses to {@link #requests}, in their order */
         void onRead(List<KvResponse> responses) {
             for (int i = 0; i < users.size(); i++) {
-                KvResponse.Value row = (KvResponse.Value) responses.get(i);
-                cache.evictUnless(users.get(i), row.value().map(RowCodec::decodeOne));
+                cache.evictUnless(users.get(i), row(responses.get(i)).map(UserRow::credential));
             }
             for (Login login : covered) {
                 if (login.status != Status.DROPPED) {
-                    boolean exists = exists(responses.get(users.indexOf(login.user)));
+                    boolean exists = login.isIn(responses.get(users.indexOf(login.user)));
                     login.status = exists ? Status.CONFIRMED : Status.DROPPED;
                 }
             }
@@ -107,11 +118,11 @@ final class SessionUsers {
     }
 
     /** Registers a session. Returns its check, which fails with 28000 once the user is dropped. */
-    Function<KvPort, Promise<Boolean>> opened(long session, String user) {
+    Function<KvPort, Promise<Boolean>> opened(long session, String user, Optional<String> id) {
         if (user.equals(UserRecord.ROOT)) {
             return kv -> Promise.ready(true);
         }
-        Login login = new Login(user);
+        Login login = new Login(user, id);
         logins.put(session, login);
         return login::check;
     }
@@ -128,7 +139,7 @@ final class SessionUsers {
         return new KvRequest.Get(SystemTables.user(tenant, user));
     }
 
-    private static boolean exists(KvResponse response) {
-        return ((KvResponse.Value) response).value().isPresent();
+    private static Optional<UserRow> row(KvResponse response) {
+        return ((KvResponse.Value) response).value().map(UserRow::decode);
     }
 }

@@ -5,9 +5,9 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.exec.Promise;
-import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.record.UserRow;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;
@@ -71,7 +71,8 @@ final class Users {
                     Optional<String> verifier = ((KvResponse.Value)
                                     ok.responses().get(0))
                             .value()
-                            .map(RowCodec::decodeOne);
+                            .map(UserRow::decode)
+                            .map(UserRow::credential);
                     if (verifier.isPresent()) {
                         verifiers.put(user, verifier);
                     }

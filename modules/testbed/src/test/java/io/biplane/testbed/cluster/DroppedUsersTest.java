@@ -129,6 +129,19 @@ class DroppedUsersTest {
         assertThat(say(ann, "Query SELECT 1")).containsExactly(ENDED);
     }
 
+    /** The server never sees the name without a user. */
+    @Test
+    void when_theNameIsUsedAgainWhileTheServerIsStalled_then_theOldSessionEnds() {
+        PortClient.Connection old = logIn("ann");
+        test.runFor(2);
+        ActiveFault stall = stallServer();
+
+        run("DROP USER ann");
+        run("CREATE USER ann");
+        assertThat(say(old, "Query SELECT 1")).containsExactly(ENDED);
+        stall.end();
+    }
+
     @Test
     void when_aServerHasNoLease_then_usersThatExistGoOn() {
         PortClient.Connection ann = logIn("ann");
