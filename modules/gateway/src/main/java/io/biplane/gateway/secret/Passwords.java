@@ -9,9 +9,11 @@ import java.util.regex.Pattern;
 
 /** Replaces the passwords in SQL text and prompt lines by their verifiers. Any thread. */
 public final class Passwords {
-    /** A statement with a password inside the YAML of a {@code \fault} step. */
-    private static final Pattern IN_STEP =
-            Pattern.compile("(?is)\\b(?:create|alter)\\s+(?:user|role)\\b.*password.*");
+    /** Where a statement that may set a password begins in the YAML of a {@code \fault} step. */
+    private static final Pattern IN_STEP = Pattern.compile(
+            "(?is)\\b(?:create|alter)(?:\\s|/\\*.*?\\*/)++(?:user|role)\\b.*password.*");
+
+    private static final Pattern KEYWORD = Pattern.compile("(?i)password");
 
     private Passwords() {}
 
@@ -20,13 +22,14 @@ public final class Passwords {
         if (!line.strip().startsWith("\\")) {
             return replaceInSql(line).sql();
         }
+        // Under YAML's escapes the SQL lexer would read another statement than the step has.
+        String step = line.strip().substring(1);
+        if (KEYWORD.matcher(step).find() && (step.contains("\\") || step.contains("''"))) {
+            return Console.ESCAPED_PASSWORD;
+        }
         Matcher statement = IN_STEP.matcher(line);
         if (!statement.find()) {
             return line;
-        }
-        // Under YAML's escapes the SQL lexer would read another password than the step has.
-        if (statement.group().contains("\\") || statement.group().contains("''")) {
-            return Console.ESCAPED_PASSWORD;
         }
         return line.substring(0, statement.start())
                 + replaceInSql(statement.group()).sql();

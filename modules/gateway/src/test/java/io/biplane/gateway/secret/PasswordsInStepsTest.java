@@ -1,0 +1,20 @@
+package io.biplane.gateway.secret;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PasswordsInStepsTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE\\nUSER ann PASSWORD 'sekret'",
+                "CREATE /* x */ USER ann PASSWORD 'sekret'",
+                "SELECT 1;\\nALTER USER ann PASSWORD 'sekret'"
+            })
+    void when_aStepSetsAPassword_then_theRecordedLineLacksIt(String statement) {
+        String line = "\\fault sql: { statement: \"" + statement + "\" }, id: create";
+        assertThat(Passwords.replaceInLine(line)).startsWith("\\fault").doesNotContain("sekret");
+    }
+}
