@@ -248,6 +248,12 @@
       <activation><jdk>17</jdk><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
       <properties><tests.pages>-XX:+UseTransparentHugePages</tests.pages></properties>
     </profile>
+    <!-- Later compilers add warnings. JDK 17 is the one whose warnings fail the build. -->
+    <profile>
+      <id>later-jdk</id>
+      <activation><jdk>[18,)</jdk></activation>
+      <properties><warnings.fail>false</warnings.fail></properties>
+    </profile>
     <!-- The format check, Error Prone and NullAway. -Dlint.skip turns them off. -->
     <profile>
       <id>lint</id>
