@@ -96,7 +96,7 @@ public final class Windows {
         for (Silences.Silence gap :
                 samples.gaps(operation, new Samples.Window(window.fromNanos(), endNanos))) {
             boolean hasEnded = gap.untilNanos() <= lastAnswerNanos;
-            if (gap.fromNanos() < window.untilNanos() && !isOfLaterStep(gap, window)) {
+            if (gap.fromNanos() < window.untilNanos() && !isOfLaterStep(gap, window, samples)) {
                 untilNanos = Math.max(untilNanos, hasEnded ? gap.untilNanos() : endNanos);
             }
         }
@@ -105,14 +105,16 @@ public final class Windows {
 
     /**
      * A step catches the operations that are under way, so its outage begins slightly before it
-     * fires. The step that fires nearest to the outage's start, within a second, is its cause.
+     * fires. The step that fires nearest to the outage's start, within a second, is its cause,
+     * unless clients were already failing or waiting unusually long.
      */
-    private boolean isOfLaterStep(Silences.Silence gap, Samples.Window window) {
+    private boolean isOfLaterStep(Silences.Silence gap, Samples.Window window, Samples samples) {
         return acts.stream()
                 .map(FaultWindow::fromNanos)
                 .min(Comparator.comparingLong(atNanos -> Math.abs(atNanos - gap.fromNanos())))
                 .filter(atNanos -> atNanos >= window.untilNanos()
-                        && atNanos - gap.fromNanos() < Silences.OUTAGE_NANOS_MIN)
+                        && atNanos - gap.fromNanos() < Silences.OUTAGE_NANOS_MIN
+                        && samples.wasUnremarkableAt(gap, atNanos))
                 .isPresent();
     }
 

@@ -41,6 +41,9 @@ public final class Samples {
     /** Every operation is meant; no index, and not what stands for an unknown one. */
     private static final int ALL = -2;
 
+    /** So many successes show a load's usual latency. Our choice. */
+    private static final int USUAL_SUCCESSES = 20;
+
     private final String virtualCluster;
     private final String load;
     private final boolean isClosed;
@@ -295,7 +298,8 @@ public final class Samples {
 
     /**
      * Whether the last such stretch is an outage, and no answer has ended it. One that the load's
-     * end cuts short of a second counts if {@link Silences#FAILURES_MIN} operations failed in it.
+     * end cuts short of a second counts if an operation in it got no answer, or if
+     * {@link Silences#FAILURES_MIN} were refused.
      *
      * @param window ends no later than the load: when nothing is due any more, one client that
      *     hangs is all there is
@@ -303,7 +307,7 @@ public final class Samples {
      *     in it
      */
     public boolean endsInOutage(String operation, Window window, long thinkNanos) {
-        return lastFailures(operation, window, thinkNanos) >= Silences.FAILURES_MIN
+        return endsInFailures(operation, window, thinkNanos)
                 || silences(operation, window).stream()
                         .filter(Silences.Silence::isOutage)
                         .filter(outage -> IntStream.range(0, count)
@@ -318,16 +322,41 @@ public final class Samples {
                                 == 0);
     }
 
-    /** Counts the operations that were due in a window after the last success, and failed. */
-    private long lastFailures(String operation, Window window, long thinkNanos) {
+    /** Looks at the operations that were due in a window after the last success. */
+    private boolean endsInFailures(String operation, Window window, long thinkNanos) {
         int wanted = wanted(operation);
         long sinceNanos = Math.max(window.fromNanos(), lastAcknowledgedNanos(operation));
-        return IntStream.range(0, count)
+        int[] failed = IntStream.range(0, count)
                 .filter(i -> isMeant(wanted, i)
                         && dueAtNanos[i] >= sinceNanos
                         && dueAtNanos[i] < window.untilNanos()
                         && hasFailedOrHangs(i, window.untilNanos(), thinkNanos))
-                .count();
+                .toArray();
+        // A few refusals may be conflicts between transactions.
+        return failed.length >= Silences.FAILURES_MIN
+                || IntStream.of(failed)
+                        .anyMatch(i -> outcome(i) != Outcome.FAILED || sentAtNanos[i] < 0);
+    }
+
+    /**
+     * Whether the operations that a gap began with were still within their usual latency at an
+     * instant: none had failed, and they had waited at most twice as long as the slowest of the
+     * last successes.
+     */
+    public boolean wasUnremarkableAt(Silences.Silence gap, long atNanos) {
+        long slowestNanos = 0;
+        int successes = 0;
+        for (int i = count - 1; i >= 0 && successes < USUAL_SUCCESSES; i--) {
+            if (outcome(i) == Outcome.OK && doneAtNanos[i] <= gap.fromNanos()) {
+                slowestNanos = Math.max(slowestNanos, doneAtNanos[i] - dueAtNanos[i]);
+                successes++;
+            } else if (outcome(i) != Outcome.OK
+                    && doneAtNanos[i] > gap.fromNanos()
+                    && doneAtNanos[i] < atNanos) {
+                return false;
+            }
+        }
+        return atNanos - gap.fromNanos() <= 2 * slowestNanos;
     }
 
     /** Whether an operation has not ended ok, and thinking until the end does not explain that. */
