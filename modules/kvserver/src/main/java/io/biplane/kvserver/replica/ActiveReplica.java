@@ -159,6 +159,10 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
                 core().forgetLeader();
             }
             core().step(message, context.nowNanos());
+            if (message instanceof RaftMessage.FortifyReply && !hasLeft() && !leasing.holds()) {
+                leaseMoves
+                        .look(); // a new leader's support may arrive after its first entry applies
+            }
         }
         changer.onStep(context.nowNanos());
         context.services().charge(context.costs().appendNanos());
