@@ -9,14 +9,17 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.record.UserRow;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Tracks whether the users of a server's sessions still exist. Their rows are read in the same
@@ -28,6 +31,7 @@ import java.util.function.Function;
 final class SessionUsers {
     private final TenantId tenant;
     private final DescriptorLeases leases;
+    private final Users cache;
     /** By session id; without the sessions of root, which cannot be dropped. */
     private final TreeMap<Long, Login> logins = new TreeMap<>();
 
@@ -43,8 +47,19 @@ final class SessionUsers {
         private final String user;
         private Status status = Status.UNCONFIRMED;
 
-        Login(String user) {
+        /** Empty until the first read, if the login did not read the id. */
+        private Optional<String> id;
+
+        Login(String user, Optional<String> id) {
             this.user = user;
+            this.id = id;
+        }
+
+        /** Whether the row is that of this session's user, and not of a later one of its name. */
+        boolean isIn(KvResponse response) {
+            Optional<String> found = row(response).map(UserRow::id);
+            id = id.or(() -> found);
+            return found.isPresent() && found.equals(id);
         }
 
         Promise<Boolean> check(KvPort kv) {
@@ -58,7 +73,7 @@ final class SessionUsers {
                 if (!(reply instanceof BatchReply.Ok ok)) {
                     return Promise.failed(KvPort.errorOf(reply));
                 }
-                return exists(ok.responses().get(0))
+                return isIn(ok.responses().get(0))
                         ? Promise.ready(true)
                         : Promise.failed(dropped());
             });
@@ -70,11 +85,13 @@ final class SessionUsers {
         }
     }
 
-    /** One read of the users whose sessions were open when it began. */
+    /** One read of the users who had a session, or were cached for logins, when it began. */
     final class Poll {
         private final List<Login> covered = List.copyOf(logins.values());
-        private final List<String> users =
-                covered.stream().map(login -> login.user).distinct().toList();
+        private final List<String> users = Stream.concat(
+                        covered.stream().map(login -> login.user), cache.cached().stream())
+                .distinct()
+                .toList();
 
         List<KvRequest> requests() {
             return users.stream().map(SessionUsers.this::read).toList();
@@ -82,26 +99,30 @@ final class SessionUsers {
 
         /** @param responses to {@link #requests}, in their order */
         void onRead(List<KvResponse> responses) {
+            for (int i = 0; i < users.size(); i++) {
+                cache.evictUnless(users.get(i), row(responses.get(i)).map(UserRow::credential));
+            }
             for (Login login : covered) {
                 if (login.status != Status.DROPPED) {
-                    boolean exists = exists(responses.get(users.indexOf(login.user)));
+                    boolean exists = login.isIn(responses.get(users.indexOf(login.user)));
                     login.status = exists ? Status.CONFIRMED : Status.DROPPED;
                 }
             }
         }
     }
 
-    SessionUsers(TenantId tenant, DescriptorLeases leases) {
+    SessionUsers(TenantId tenant, DescriptorLeases leases, Users cache) {
+        this.cache = cache;
         this.tenant = tenant;
         this.leases = leases;
     }
 
     /** Registers a session. Returns its check, which fails with 28000 once the user is dropped. */
-    Function<KvPort, Promise<Boolean>> opened(long session, String user) {
+    Function<KvPort, Promise<Boolean>> opened(long session, String user, Optional<String> id) {
         if (user.equals(UserRecord.ROOT)) {
             return kv -> Promise.ready(true);
         }
-        Login login = new Login(user);
+        Login login = new Login(user, id);
         logins.put(session, login);
         return login::check;
     }
@@ -118,7 +139,7 @@ final class SessionUsers {
         return new KvRequest.Get(SystemTables.user(tenant, user));
     }
 
-    private static boolean exists(KvResponse response) {
-        return ((KvResponse.Value) response).value().isPresent();
+    private static Optional<UserRow> row(KvResponse response) {
+        return ((KvResponse.Value) response).value().map(UserRow::decode);
     }
 }
