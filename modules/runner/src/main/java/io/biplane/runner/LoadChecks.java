@@ -60,6 +60,7 @@ public final class LoadChecks {
                     TENANT_ISOLATION,
                     CLUSTER_ISOLATION,
                     EFFECTIVE_SETTINGS,
+                    ZONES_OBEYED,
                     VERSION_ORDER ->
                 throw new IllegalArgumentException("not a check of a history: " + check.kind());
         };

@@ -27,6 +27,7 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.ZoneConformance;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.detail.RawSample;
@@ -411,6 +412,7 @@ final class VariantOutcome {
                 WatchedChecks.watched(world.clusters().isolation().checkCount());
             case EFFECTIVE_SETTINGS -> effectiveSettings(world);
             case VERSION_ORDER -> versionOrder(world);
+            case ZONES_OBEYED -> WatchedChecks.ofEach(clusters, cluster -> zones(cluster, seen));
             case NO_LOST_WRITES,
                     LINEARIZABLE,
                     SERIALIZABLE,
@@ -429,6 +431,24 @@ final class VariantOutcome {
                 : Finding.unknown(
                         found.detail() + "; whether every change has arrived is not known: "
                                 + String.join(", ", silent) + " did not answer at the end");
+    }
+
+    private Finding zones(SimCluster cluster, Seen seen) {
+        Optional<ZoneConformance.Violation> violation =
+                seen.world().zoneViolations().get(cluster.name());
+        if (violation == null) {
+            return Finding.unknown("the run did not reach its horizon");
+        }
+        return violation
+                .map(found -> new Finding(
+                        Outcome.BROKEN,
+                        seen.rangeNames()
+                                        .apply(cluster.fullName(
+                                                found.range().id().toString())) + " "
+                                + found.problem(),
+                        OptionalLong.of(endNanos)))
+                .orElseGet(() -> new Finding(
+                        Outcome.HELD, cluster.ranges().size() + " ranges", OptionalLong.empty()));
     }
 
     private Finding versionOrder(World world) {

@@ -247,6 +247,7 @@ final class VariantRun implements AutoCloseable {
                 new Troubles(facts, losses, faults, lanes, voters.named(targets::nameOf)), ended);
         timeline.end();
         if (!interrupted) {
+            world.checkZones();
             stop.attempt(() -> loads.end(scenario.times().graceNanos()));
         }
         closeSamples(ended, interrupted);

@@ -32,6 +32,7 @@ import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.ZoneConformance;
 import io.biplane.testbed.invariant.EffectiveSettings;
 import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.wire.ClusterWire;
@@ -74,6 +75,8 @@ final class World {
 
     /** By cluster. */
     private final Map<String, Convergence.Lag> lagging = new TreeMap<>();
+
+    private final Map<String, Optional<ZoneConformance.Violation>> zoneViolations = new TreeMap<>();
 
     private final Loads loads;
 
@@ -150,6 +153,25 @@ final class World {
                     + " after 120 virtual seconds");
         }
         Translation.inOrderOfTables(scenario).forEach(load -> loads.setUp(load.name()));
+        for (int i = 0; i < scenario.clusters().size(); i++) {
+            ZoneSetUp.run(
+                    scenario.clusters().get(i).storage().zones(), clusters.all().get(i));
+        }
+    }
+
+    /** Compares ranges with their zones now, if the scenario asks for {@code zones_obeyed}. */
+    void checkZones() {
+        if (scenario.expectations().always().stream()
+                .anyMatch(check -> check.kind() == Check.Kind.ZONES_OBEYED)) {
+            clusters.all()
+                    .forEach(cluster -> zoneViolations.put(
+                            cluster.name(), ZoneConformance.firstViolation(cluster)));
+        }
+    }
+
+    /** What {@link #checkZones} found, by cluster; without entries if it has not run. */
+    Map<String, Optional<ZoneConformance.Violation>> zoneViolations() {
+        return zoneViolations;
     }
 
     /**

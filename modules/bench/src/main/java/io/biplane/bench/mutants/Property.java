@@ -94,6 +94,7 @@ record Property(String group, String name, Pattern failure) {
             case EFFECTIVE_SETTINGS -> "^invariant the server on .* and the rows say";
             case RAFT_SAFETY,
                     VERSION_ORDER,
+                    ZONES_OBEYED,
                     NO_LOST_WRITES,
                     LINEARIZABLE,
                     SERIALIZABLE,

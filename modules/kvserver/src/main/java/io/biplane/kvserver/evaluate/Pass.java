@@ -1,5 +1,6 @@
 package io.biplane.kvserver.evaluate;
 
+import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -101,6 +102,9 @@ final class Pass {
                     ? put(put.key(), Optional.of(put.value()))
                     : Optional.of(new BatchReply.ConditionFailed(put.key(), actual));
         }
+        Invariant.check(
+                !(request instanceof KvRequest.Admin || request instanceof KvRequest.RangeStats),
+                "a request about the range is evaluated against its rows");
         throw InvariantViolation.noCase(request.getClass());
     }
 

@@ -25,9 +25,15 @@ import java.util.TreeMap;
  * @param locality where it stands
  * @param binary version of the program
  * @param join addresses of the machines on which the other nodes lie now, as {@code --join}
+ * @param isVirtualized whether the cluster was initialized with {@code --virtualized}
  */
 public record NodeBoot(
-        Origin origin, Locality locality, ClusterVersion binary, List<String> join, Kv kv) {
+        Origin origin,
+        Locality locality,
+        ClusterVersion binary,
+        List<String> join,
+        boolean isVirtualized,
+        Kv kv) {
     public NodeBoot {
         join = List.copyOf(join);
     }

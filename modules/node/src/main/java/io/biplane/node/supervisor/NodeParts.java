@@ -44,6 +44,7 @@ import io.biplane.sqlserver.tenant.TenantServerSetup;
 import io.biplane.sqlserver.tenant.VirtualClusters;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
 import io.biplane.sqlserver.transaction.KvPort;
+import io.biplane.sqlserver.zone.ZoneDefaults;
 import io.biplane.storage.engine.ChronicleEngine;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.HeapEngine;
@@ -246,6 +247,7 @@ final class NodeParts {
                         ids,
                         this::isLive),
                 questions,
+                new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
                 SqlCostModel.defaults(),
                 services);
     }

@@ -81,6 +81,9 @@ public record Check(
                 false,
                 "every SQL server works by the rows of settings that it has read: overrides for its virtual "
                         + "cluster, for all, its own values, defaults; and when all is healed at the end, each has heard of every change"),
+        ZONES_OBEYED(
+                false,
+                "at the horizon, before faults are healed, each range has the number of replicas, the placement and the leaseholder that its zone asks for, as far as the live nodes allow"),
         NO_LOST_WRITES(true, "every acknowledged write of the load is read back at the end"),
         LINEARIZABLE(
                 true,

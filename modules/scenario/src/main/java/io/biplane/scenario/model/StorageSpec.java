@@ -13,10 +13,17 @@ import java.util.List;
  * @param cacheBytes of its data a node's process has in memory at most
  * @param pins where the replicas of some ranges are at the beginning, in file order; all others are
  *     spread
+ * @param zones configured before scenario zero, the default zones first
  */
-public record StorageSpec(int replicationFactor, Engine engine, long cacheBytes, List<Pin> pins) {
+public record StorageSpec(
+        int replicationFactor,
+        Engine engine,
+        long cacheBytes,
+        List<Pin> pins,
+        List<ZoneSpec> zones) {
     public StorageSpec {
         pins = List.copyOf(pins);
+        zones = List.copyOf(zones);
     }
 
     /** Where a node keeps its versions. */

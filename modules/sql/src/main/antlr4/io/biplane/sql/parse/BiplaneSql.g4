@@ -27,6 +27,9 @@ statement
     | databaseStatement
     | showRanges
     | alterRanges
+    | relocateRange
+    | showZones
+    | configureZone
     | transaction
     | virtualCluster
     | clusterSetting
@@ -195,7 +198,19 @@ showRanges
 alterRanges
     : ALTER relation SPLIT at=name select (WITH option=name expr)?
     | ALTER relation UNSPLIT (ALL | at=name select)
+    | ALTER relation SCATTER (FROM scatterFrom=expr TO scatterTo=expr)?
     ;
+
+/** RANGE, LEASE, VOTERS, CONFIGURATION, COPY and PARENT are matched as names, too. */
+relocateRange : ALTER kind=name range=INTEGER RELOCATE subject=name? (FROM from=INTEGER)? TO to=INTEGER ;
+
+showZones : SHOW ALL? ZONE word=name | SHOW ZONE word=name (FOR | FROM) zoneTarget ;
+
+configureZone : ALTER zoneTarget CONFIGURE ZONE (DISCARD | USING (DEFAULT | zoneAssignment (COMMA zoneAssignment)*)) ;
+
+zoneTarget : relation | DATABASE database=name | kind=name (DEFAULT | zone=name) ;
+
+zoneAssignment : parts+=name (DOT parts+=name)* EQ (copy=name FROM source=name | expr) ;
 
 relation : TABLE tableName | INDEX (tableName AT_SIGN)? name ;
 
@@ -422,7 +437,7 @@ nonReserved
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
-    | RANGES | SPLIT | UNSPLIT
+    | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
     ;
 
 // ---- tokens ----
@@ -430,7 +445,7 @@ nonReserved
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
-RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ;
+RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
 ABORT : 'abort' ; ALL : 'all' ; ALTER : 'alter' ; ANALYZE : 'analyze' ; AND : 'and' ;
 ANY : 'any' ; ARRAY : 'array' ; AS : 'as' ; ASC : 'asc' ;
 BEGIN : 'begin' ; BETWEEN : 'between' ; BOTH : 'both' ; BY : 'by' ; CASCADE : 'cascade' ; CASE : 'case' ;

@@ -3,6 +3,7 @@ package io.biplane.sql.admin;
 import io.biplane.base.key.Span;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
 
@@ -59,6 +60,12 @@ public interface ControlPlane {
      * default there are no ranges.
      */
     default Promise<RangePort> ranges(RangeStatement statement) {
+        return Promise.failed(SqlError.unsupported(
+                statement.tag() + " without a cluster", "Connect to a node.", 0));
+    }
+
+    /** The same for its zones. */
+    default Promise<ZonePort> zones(ZoneStatement statement) {
         return Promise.failed(SqlError.unsupported(
                 statement.tag() + " without a cluster", "Connect to a node.", 0));
     }

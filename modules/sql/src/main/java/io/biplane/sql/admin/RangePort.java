@@ -8,6 +8,7 @@ import io.biplane.sql.exec.Promise;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A session's access to the ranges of its virtual cluster. Requests are not transactional. */
 @NullMarked
@@ -53,6 +54,19 @@ public interface RangePort {
 
     /** Stops enforcing the split at {@code key}, which must be the start of a range. */
     Promise<?> unsplit(Key key);
+
+    /**
+     * Moves the replicas and lease of the range that holds {@code key} to random suitable nodes.
+     */
+    Promise<?> scatter(Key key);
+
+    /**
+     * Moves a replica of a range to another store, and returns the range's first key when it is
+     * there.
+     *
+     * @param from absent to move the lease instead
+     */
+    Promise<Key> relocate(long rangeId, Optional<Integer> from, int to);
 
     /** A key as a path, such as {@code /Tenant/3/Table/104}. */
     String print(Key key);

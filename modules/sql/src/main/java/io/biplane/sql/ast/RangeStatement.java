@@ -9,7 +9,14 @@ import java.util.Optional;
 
 /** A statement that shows or changes the ranges of tables. */
 @NullMarked
-public sealed interface RangeStatement extends Statement {
+public sealed interface RangeStatement extends Statement
+        permits RangeStatement.Relocate,
+                RangeStatement.Scatter,
+                RangeStatement.Show,
+                RangeStatement.Split,
+                RangeStatement.Unsplit,
+                RangeStatement.UnsplitAll,
+                ZoneStatement {
     /** The command tag, without a row count. */
     String tag();
 
@@ -54,6 +61,26 @@ public sealed interface RangeStatement extends Statement {
         @Override
         public String tag() {
             return "UNSPLIT";
+        }
+    }
+
+    /** {@code ALTER TABLE|INDEX … SCATTER}. */
+    record Scatter(Relation relation) implements RangeStatement {
+        @Override
+        public String tag() {
+            return "SCATTER";
+        }
+    }
+
+    /**
+     * {@code ALTER RANGE … RELOCATE FROM store TO store}.
+     *
+     * @param from absent for {@code RELOCATE LEASE}
+     */
+    record Relocate(int range, Optional<Integer> from, int to) implements RangeStatement {
+        @Override
+        public String tag() {
+            return "RELOCATE RANGE";
         }
     }
 

@@ -47,7 +47,7 @@ public final class CatalogStore {
     }
 
     /** All databases and tables as {@code transaction} sees them. */
-    Promise<CatalogSnapshot> load(KvTransaction transaction) {
+    public Promise<CatalogSnapshot> load(KvTransaction transaction) {
         return loadFrom(transaction, CatalogKeys.descriptors(tenantPrefix), new ArrayList<>());
     }
 

@@ -67,6 +67,15 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.AlterRangesContext alter) {
             return RangeBuilder.alter(alter, exprs);
         }
+        if (kind instanceof BiplaneSqlParser.RelocateRangeContext relocate) {
+            return RangeBuilder.relocate(relocate);
+        }
+        if (kind instanceof BiplaneSqlParser.ShowZonesContext show) {
+            return ZoneBuilder.show(show);
+        }
+        if (kind instanceof BiplaneSqlParser.ConfigureZoneContext configure) {
+            return ZoneBuilder.configure(configure, exprs);
+        }
         if (kind instanceof BiplaneSqlParser.VirtualClusterContext cluster) {
             return ControlBuilder.virtualCluster(cluster);
         }

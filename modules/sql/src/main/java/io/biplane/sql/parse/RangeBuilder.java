@@ -2,7 +2,11 @@ package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 
+import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.Optional;
@@ -28,6 +32,16 @@ final class RangeBuilder {
 
     static RangeStatement alter(BiplaneSqlParser.AlterRangesContext context, ExprBuilder exprs) {
         RangeStatement.Relation relation = relation(context.relation());
+        if (context.scatterFrom != null) {
+            throw SqlError.unsupported(
+                            "SCATTER FROM … TO",
+                            "Scatter the whole table or index.",
+                            Names.position(context.scatterFrom))
+                    .toException();
+        }
+        if (context.SCATTER() != null) {
+            return new RangeStatement.Scatter(relation);
+        }
         if (context.ALL() != null) {
             return new RangeStatement.UnsplitAll(relation);
         }
@@ -38,11 +52,43 @@ final class RangeBuilder {
         Statement.SplitPoints points = new Statement.SplitPoints(
                 relation,
                 exprs.queries().select(context.select()),
-                Optional.ofNullable(context.expr()).map(exprs::expr),
+                context.expr().stream().findFirst().map(exprs::expr),
                 Names.position(context.select()));
         return context.SPLIT() != null
                 ? new RangeStatement.Split(points)
                 : new RangeStatement.Unsplit(points);
+    }
+
+    static RangeStatement relocate(BiplaneSqlParser.RelocateRangeContext context) {
+        expect("range", context.kind);
+        if (context.from == null && context.subject == null) {
+            throw SqlParser.syntaxError(context.TO().getSymbol());
+        }
+        if (context.subject != null && context.subject.getText().equalsIgnoreCase("nonvoters")) {
+            throw SqlError.unsupported(
+                            "RELOCATE NONVOTERS",
+                            "All replicas vote. Use RELOCATE VOTERS.",
+                            Names.position(context.subject))
+                    .toException();
+        }
+        if (context.subject != null) {
+            expect(context.from == null ? "lease" : "voters", context.subject);
+        }
+        return new RangeStatement.Relocate(
+                id(context.range),
+                Optional.ofNullable(context.from).map(RangeBuilder::id),
+                id(context.to));
+    }
+
+    private static int id(Token digits) {
+        try {
+            return Integer.parseInt(digits.getText());
+        } catch (NumberFormatException tooLarge) {
+            throw new SqlException(
+                    SqlState.NUMERIC_OUT_OF_RANGE,
+                    "id " + digits.getText() + " is out of range",
+                    digits.getStartIndex() + 1);
+        }
     }
 
     static RangeStatement.Relation relation(BiplaneSqlParser.RelationContext context) {
@@ -53,7 +99,7 @@ final class RangeBuilder {
                         Names.name(context.name()));
     }
 
-    private static void expect(String word, BiplaneSqlParser.NameContext found) {
+    static void expect(String word, BiplaneSqlParser.NameContext found) {
         if (!found.getText().equalsIgnoreCase(word)) {
             throw SqlParser.syntaxError(found.getStart());
         }

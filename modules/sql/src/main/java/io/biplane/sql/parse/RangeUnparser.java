@@ -3,8 +3,13 @@ package io.biplane.sql.parse;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.ZoneStatement;
 
 import org.jspecify.annotations.NullMarked;
+
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Range statements to canonical text. */
 @NullMarked
@@ -25,7 +30,52 @@ final class RangeUnparser {
         if (statement instanceof RangeStatement.UnsplitAll all) {
             return "ALTER " + target(all.relation()) + " UNSPLIT ALL";
         }
+        if (statement instanceof RangeStatement.Scatter scatter) {
+            return "ALTER " + target(scatter.relation()) + " SCATTER";
+        }
+        if (statement instanceof RangeStatement.Relocate move) {
+            return "ALTER RANGE " + move.range() + " RELOCATE "
+                    + move.from().map(from -> "VOTERS FROM " + from).orElse("LEASE") + " TO "
+                    + move.to();
+        }
+        if (statement instanceof ZoneStatement zone) {
+            return zone(zone);
+        }
         throw InvariantViolation.noCase(statement);
+    }
+
+    private static String zone(ZoneStatement statement) {
+        if (statement instanceof ZoneStatement.ShowAll) {
+            return "SHOW ALL ZONE CONFIGURATIONS";
+        }
+        if (statement instanceof ZoneStatement.ShowOne one) {
+            return "SHOW ZONE CONFIGURATION FROM " + zoneTarget(one.target());
+        }
+        if (statement instanceof ZoneStatement.Discard discard) {
+            return "ALTER " + zoneTarget(discard.target()) + " CONFIGURE ZONE DISCARD";
+        }
+        if (statement instanceof ZoneStatement.Configure configure) {
+            String assignments = configure.assignments().stream()
+                    .map(RangeUnparser::assignment)
+                    .collect(Collectors.joining(", "));
+            return "ALTER " + zoneTarget(configure.target()) + " CONFIGURE ZONE USING "
+                    + (assignments.isEmpty() ? "DEFAULT" : assignments);
+        }
+        throw InvariantViolation.noCase(statement);
+    }
+
+    private static String assignment(ZoneStatement.Assignment assignment) {
+        String field = Stream.of(assignment.field().text().split("\\.", -1))
+                .map(Unparser::name)
+                .collect(Collectors.joining("."));
+        return field
+                + (assignment.value().isEmpty()
+                        ? " = COPY FROM PARENT"
+                        : Unparser.clause(" = ", assignment.value()));
+    }
+
+    private static String zoneTarget(Optional<RangeStatement.Target> target) {
+        return target.map(RangeUnparser::target).orElse("RANGE default");
     }
 
     private static String alter(String action, Statement.SplitPoints points) {

@@ -108,11 +108,13 @@ final class UnsupportedStatements {
                     "unlisten"),
             new Group("Leave it out: transactions are serializable, with or without it.", "lock"),
             new Group("Leave it out: old versions go by themselves.", "vacuum"),
+            new Group(
+                    "Move one range at a time: ALTER RANGE 7 RELOCATE FROM 1 TO 4, or RELOCATE LEASE TO 4.",
+                    "alter range"),
             new Group("Use EXPLAIN (VERBOSE).", "explain verbose"),
             new Group("SHOW CREATE TABLE has them.", "show indexes"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",
-                    "alter range",
                     "backup",
                     "cancel",
                     "comment",
@@ -127,8 +129,9 @@ final class UnsupportedStatements {
                     "show range",
                     "show sessions"));
 
-    /** What may follow the name in ALTER TABLE and ALTER INDEX. */
-    private static final List<String> RANGE_ACTIONS = List.of("split", "unsplit");
+    /** What may follow the name in ALTER TABLE, INDEX, DATABASE and RANGE. */
+    private static final List<String> RANGE_ACTIONS =
+            List.of("configure", "relocate", "scatter", "split", "unsplit");
 
     /** Words of the longest head. */
     private static final int HEAD_WORDS = 3;

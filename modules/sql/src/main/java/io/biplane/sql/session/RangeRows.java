@@ -38,10 +38,15 @@ final class RangeRows {
             new ResultColumn("split_enforced_until", SqlType.TIMESTAMP);
 
     static final List<ResultColumn> SPLIT = List.of(KEY, PRETTY, ENFORCED_UNTIL);
-    static final List<ResultColumn> UNSPLIT = List.of(KEY, PRETTY);
+    static final List<ResultColumn> KEY_AND_LABEL = List.of(KEY, PRETTY);
 
     /** Where the columns of the leaseholder go among those of SHOW RANGES. */
     private static final int DETAILS_AT = 3;
+
+    static final List<ResultColumn> RELOCATE = List.of(
+            new ResultColumn("range_id", SqlType.INT8),
+            new ResultColumn("pretty", SqlType.STRING),
+            new ResultColumn("result", SqlType.STRING));
 
     private RangeRows() {}
 
@@ -108,7 +113,7 @@ final class RangeRows {
         return new Object[] {Bytes.wrap(key.bytes()), pretty, time(enforcedUntil)};
     }
 
-    static Object[] unsplit(Key key, String pretty) {
+    static Object[] keyAndLabel(Key key, String pretty) {
         return new Object[] {Bytes.wrap(key.bytes()), pretty};
     }
 

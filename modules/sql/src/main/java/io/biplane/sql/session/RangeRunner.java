@@ -1,6 +1,5 @@
 package io.biplane.sql.session;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -10,6 +9,7 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -23,6 +23,7 @@ import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.types.KeyWriter;
+import io.biplane.sql.types.SqlType;
 import io.biplane.sql.variable.SessionVariables;
 
 import org.jspecify.annotations.NullMarked;
@@ -35,11 +36,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Runs SPLIT AT, UNSPLIT and SHOW RANGES. A change checks all its keys before it sends the first
- * request, and sends one request at a time.
+ * Runs the statements on ranges. A change checks all its keys before it sends the first request,
+ * and sends one request at a time.
  */
 @NullMarked
 final class RangeRunner {
@@ -81,10 +83,18 @@ final class RangeRunner {
     }
 
     static List<ResultColumn> columns(RangeStatement statement) {
+        if (statement instanceof ZoneStatement zone) {
+            return ZoneRunner.columns(zone);
+        }
+        if (statement instanceof RangeStatement.Relocate) {
+            return RangeRows.RELOCATE;
+        }
         if (statement instanceof RangeStatement.Show show) {
             return RangeRows.showColumns(show.hasDetails());
         }
-        return statement instanceof RangeStatement.Split ? RangeRows.SPLIT : RangeRows.UNSPLIT;
+        return statement instanceof RangeStatement.Split
+                ? RangeRows.SPLIT
+                : RangeRows.KEY_AND_LABEL;
     }
 
     Promise<StatementResult> run(RangeStatement statement, Points points, WorkCounters work) {
@@ -93,6 +103,18 @@ final class RangeRunner {
                         .flatMap(catalog -> rows(statement, new Scope(ranges, catalog, points))))
                 .map(rows -> StatementResult.rows(
                         columns(statement), rows, statement.tag() + " " + rows.size(), work));
+    }
+
+    /** @param constant evaluates an expression as a value of a type */
+    Promise<StatementResult> run(
+            ZoneStatement statement,
+            BiFunction<Expr, SqlType, Object> constant,
+            WorkCounters work) {
+        return cancellable(controlPlane.zones(statement))
+                .flatMap(zones -> plans.newestCatalog(transaction.changedCatalog(), work)
+                        .flatMap(catalog -> new ZoneRunner(
+                                        zones, catalog, variables.database(), bounds)
+                                .run(statement, constant, work)));
     }
 
     /** What one statement works with. */
@@ -111,7 +133,27 @@ final class RangeRunner {
         if (statement instanceof RangeStatement.UnsplitAll all) {
             return unsplitAll(all.relation(), scope);
         }
-        throw InvariantViolation.noCase(statement);
+        if (statement instanceof RangeStatement.Scatter scatter) {
+            return scatter(scatter.relation(), scope);
+        }
+        RangeStatement.Relocate move = (RangeStatement.Relocate) statement;
+        return bounds.awaitChange(
+                        "the relocation",
+                        scope.ranges().relocate(move.range(), move.from(), move.to()))
+                .map(start -> List.<Object[]>of(
+                        new Object[] {(long) move.range(), labels(scope).full(start), "ok"}));
+    }
+
+    private Promise<List<Object[]>> scatter(RangeStatement.Relation relation, Scope scope) {
+        StoredIndex index = index(relation, scope);
+        Span span = relation instanceof RangeStatement.OfTable ? span(index.table()) : index.span();
+        KeyLabels labels = labels(scope);
+        return cancellable(scope.ranges().list(span))
+                .flatMap(ranges -> inTurn(
+                        ranges.stream().map(range -> range.span().start()).toList(),
+                        start -> bounds.awaitChange(
+                                        "the scatter", scope.ranges().scatter(start))
+                                .map(done -> RangeRows.keyAndLabel(start, labels.full(start)))));
     }
 
     private Promise<List<Object[]>> split(Statement.SplitPoints points, Scope scope) {
@@ -185,7 +227,7 @@ final class RangeRunner {
         return inTurn(
                 keys,
                 key -> bounds.awaitChange("the unsplit", scope.ranges().unsplit(key))
-                        .map(done -> RangeRows.unsplit(key, labels.full(key))));
+                        .map(done -> RangeRows.keyAndLabel(key, labels.full(key))));
     }
 
     /** A row of {@link Statement.SplitPoints}. */

@@ -9,6 +9,7 @@ import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
+import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.DatabaseDescriptor;
@@ -86,6 +87,13 @@ final class StatementRunner {
         if (statement instanceof RangeStatement range) {
             if (range.isChange()) {
                 checkAlone(range.tag());
+            }
+            if (range instanceof ZoneStatement zone) {
+                return ranges.run(
+                        zone,
+                        (Expr expr, SqlType type) ->
+                                constants(List.of(expr), List.of(type)).get(0),
+                        work);
             }
             return ranges.run(
                     range,

@@ -6,6 +6,8 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -27,6 +29,22 @@ class RoundTripTest {
             String again = Unparser.unparse(SqlParser.parse(canonical).statement());
             assertThat(again).as(text).isEqualTo(canonical);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER INDEX t@t_pkey SCATTER",
+                "ALTER RANGE 7 RELOCATE VOTERS FROM 1 TO 4",
+                "ALTER RANGE 7 RELOCATE LEASE TO 4",
+                "ALTER RANGE default CONFIGURE ZONE USING DEFAULT",
+                "ALTER DATABASE d CONFIGURE ZONE DISCARD",
+                "ALTER TABLE d.t CONFIGURE ZONE USING gc.ttlseconds = COPY FROM PARENT, constraints = '[]'",
+                "SHOW ZONE CONFIGURATION FROM INDEX t@i",
+                "SHOW ALL ZONE CONFIGURATIONS"
+            })
+    void when_aPlacementStatementIsCanonical_then_itIsUnparsedAsWritten(String text) {
+        assertThat(Unparser.unparse(SqlParser.parse(text).statement())).isEqualTo(text);
     }
 
     @Test

@@ -4,9 +4,11 @@ import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RangePort;
+import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.UserStatement;
+import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -65,6 +67,12 @@ public final class NodeControlPlane
     public Promise<RangePort> ranges(RangeStatement statement) {
         RangeRules.check(statement, context.server());
         return checkAdmin(statement.tag()).map(allowed -> context.ranges());
+    }
+
+    @Override
+    public Promise<ZonePort> zones(ZoneStatement statement) {
+        ZoneRules.checkAccess(statement, context.server());
+        return checkAdmin(statement.tag()).map(allowed -> new ZoneStatements(context));
     }
 
     @Override

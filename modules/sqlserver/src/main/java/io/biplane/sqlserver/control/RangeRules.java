@@ -18,6 +18,10 @@ final class RangeRules {
             "sql.virtual_cluster.feature_access.manual_range_split.enabled",
             SettingScope.SYSTEM_VISIBLE);
 
+    private static final Setting<Boolean> MAY_SCATTER = Setting.bool(
+            "sql.virtual_cluster.feature_access.manual_range_scatter.enabled",
+            SettingScope.SYSTEM_VISIBLE);
+
     private RangeRules() {}
 
     /**
@@ -26,6 +30,8 @@ final class RangeRules {
     static void check(RangeStatement statement, ServerView server) {
         if (statement instanceof RangeStatement.Split) {
             require(MAY_SPLIT, server);
+        } else if (statement instanceof RangeStatement.Scatter) {
+            require(MAY_SCATTER, server);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -12,7 +13,11 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.MetaKeys;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.admin.RangePort;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.transaction.KvPort;
 
@@ -21,7 +26,9 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Lists ranges and sends admin requests, over one actor's connection to the KV layer. */
 @NullMarked
@@ -128,6 +135,55 @@ public final class Ranges implements RangePort {
     @Override
     public Promise<?> unsplit(Key key) {
         return send(new KvRequest.Unsplit(key));
+    }
+
+    @Override
+    public Promise<?> scatter(Key key) {
+        return send(new KvRequest.Scatter(key));
+    }
+
+    @Override
+    public Promise<Key> relocate(long rangeId, Optional<Integer> from, int to) {
+        Optional<NodeId> source = from.map(this::nodeOfStore);
+        NodeId target = nodeOfStore(to);
+        if (source.equals(Optional.of(target))) {
+            throw new SqlException(
+                    SqlState.UNCATEGORIZED, "cannot relocate from store " + to + " to itself");
+        }
+        return descriptors(TenantKeys.span(tenant)).flatMap(ranges -> {
+            Key start = ranges.stream()
+                    .filter(range -> range.id().value() == rangeId)
+                    .findFirst()
+                    .orElseThrow(() -> SqlError.of(
+                                    SqlState.UNCATEGORIZED,
+                                    "descriptor for range " + rangeId + " is not found")
+                            .hint("SHOW RANGES lists the ids.")
+                            .toException())
+                    .span()
+                    .start();
+            KvRequest request = source.isPresent()
+                    ? new KvRequest.RelocateReplica(start, source.get(), target)
+                    : new KvRequest.RelocateLease(start, target);
+            return send(request).map(done -> start);
+        });
+    }
+
+    /** A node has one store, with the node's id. */
+    private NodeId nodeOfStore(int store) {
+        List<NodeId> members = nodes.members();
+        return members.stream()
+                .filter(node -> node.value() == store)
+                .findFirst()
+                .orElseThrow(() -> SqlError.of(
+                                SqlState.UNCATEGORIZED,
+                                "error looking up store " + store
+                                        + ": the cluster has no such store")
+                        .hint("The stores are "
+                                + members.stream()
+                                        .map(node -> String.valueOf(node.value()))
+                                        .collect(Collectors.joining(", "))
+                                + ".")
+                        .toException());
     }
 
     @Override

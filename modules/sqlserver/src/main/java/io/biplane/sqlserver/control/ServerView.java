@@ -10,6 +10,7 @@ import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.SortedMap;
 
@@ -35,6 +36,8 @@ public interface ServerView {
 
     /** The nodes of the cluster. */
     AddressBook nodes();
+
+    ZoneDefaults zoneDefaults();
 
     /** The node's; rows of SQL servers expire by it. */
     HybridClock clock();

@@ -6,16 +6,20 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.CatalogStore;
+import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.zone.ZoneTable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,17 +35,19 @@ import java.util.stream.Stream;
  * @param descriptors versions of table and database descriptors by key
  * @param leasable those of them that the server's lease covers
  * @param instances the virtual cluster's SQL servers
+ * @param zones the rows of {@code system.zones}
  */
 record OwnRows(
         SortedMap<String, String> settings,
         SortedMap<Key, Long> descriptors,
         SortedMap<Key, Long> leasable,
-        SortedMap<NodeId, InstanceRecord> instances) {
+        SortedMap<NodeId, InstanceRecord> instances,
+        SortedMap<ZonePort.ZoneId, ZoneConfig> zones) {
     private static final int ROWS_MAX = 10_000;
 
     /** Nothing read yet. */
-    static final OwnRows NONE =
-            new OwnRows(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    static final OwnRows NONE = new OwnRows(
+            new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     /** The batch that reads them; all lie in one range. */
     static List<KvRequest> requests(TenantId tenant) {
@@ -53,7 +59,8 @@ record OwnRows(
                         CatalogKeys.markersAndDescriptors(prefix),
                         CatalogStore.TABLES_MAX + CatalogStore.DESCRIPTORS_MAX + 1,
                         false),
-                new KvRequest.Scan(SystemTables.sqlInstances(tenant), ROWS_MAX, false));
+                new KvRequest.Scan(SystemTables.sqlInstances(tenant), ROWS_MAX, false),
+                new KvRequest.Scan(ZoneTable.span(tenant), Integer.MAX_VALUE, false));
     }
 
     static OwnRows read(TenantId tenant, List<KvResponse> responses) {
@@ -75,7 +82,22 @@ record OwnRows(
                     SystemTables.instanceOf(tenant, row.key()), InstanceRecord.decode(row.value()));
         }
         return new OwnRows(
-                ControlRows.settings(tenant, responses.get(0)), descriptors, leasable, instances);
+                ControlRows.settings(tenant, responses.get(0)),
+                descriptors,
+                leasable,
+                instances,
+                zones(tenant, responses.get(3)));
+    }
+
+    private static SortedMap<ZonePort.ZoneId, ZoneConfig> zones(
+            TenantId tenant, KvResponse response) {
+        List<KvResponse.Row> rows = ControlRows.rows(response);
+        return rows.isEmpty()
+                ? NONE.zones()
+                : new ZoneTable(tenant)
+                        .read(rows.stream()
+                                .map(row -> new ScanPage.Pair(row.key(), row.value()))
+                                .toList());
     }
 
     /** Whether the catalog has a table or a created database that is not among these rows. */

@@ -11,6 +11,7 @@ import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.control.ServerView;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.SortedMap;
 
@@ -144,6 +145,11 @@ final class ServerState implements ServerView {
     @Override
     public ClusterVersion storageVersion() {
         return record.id().isSystem() ? version() : known.overrides().storageVersion();
+    }
+
+    @Override
+    public ZoneDefaults zoneDefaults() {
+        return setup.zoneDefaults();
     }
 
     @Override

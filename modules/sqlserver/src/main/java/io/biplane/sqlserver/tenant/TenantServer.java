@@ -29,6 +29,7 @@ import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.Ranges;
+import io.biplane.sqlserver.control.ZoneReconciler;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowPeers;
@@ -73,6 +74,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final CatalogCache catalogCache;
     private final SqlInstance instance;
     private final LeaseManager leases;
+    private final ZoneReconciler zones;
     private final StatisticsFlush statistics;
     private final FlowRegistry registry;
     private final ActorRef<FlowServer.Command> flowServer;
@@ -140,15 +142,14 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 state,
                 setup.costs());
 
-        this.instance = new SqlInstance(
-                setup,
-                new ControlContext(
-                        ControlContext.NODE_USER,
-                        kv,
-                        new Ranges(kv.tenant(), kv::send, setup.nodes()),
-                        coordinator,
-                        state),
-                kv);
+        ControlContext own = new ControlContext(
+                ControlContext.NODE_USER,
+                kv,
+                new Ranges(kv.tenant(), kv::send, setup.nodes()),
+                coordinator,
+                state);
+        this.instance = new SqlInstance(setup, own, kv);
+        this.zones = new ZoneReconciler(own);
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
         this.drainer = new ServerDrainer(setup, state, instance, new DrainHands());
         this.sessions = new ClientSessions(
@@ -246,6 +247,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             }
             registry.peers().instances(rows.instances());
             onRowsRead(waiters);
+            if (!state.isStarting() && !state.isLeaving()) {
+                zones.onPoll(rows.zones(), rows.descriptors());
+            }
         } else {
             reads.onFailure();
             if (!state.isLeaving()) {

@@ -14,6 +14,7 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.cost.SqlCostModel;
+import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -25,6 +26,7 @@ import java.util.function.Predicate;
  * @param binary version of the process
  * @param storage ways to the ranges
  * @param coordinator way to the node's coordinator
+ * @param zoneDefaults what zones start from
  * @param costs CPU time of SQL work
  * @param services the machine
  */
@@ -33,6 +35,7 @@ public record TenantServerSetup(
         ClusterVersion binary,
         Storage storage,
         ActorRef<CoordinatorClient.Question> coordinator,
+        ZoneDefaults zoneDefaults,
         SqlCostModel costs,
         HostServices services) {
     /** Where they run. */

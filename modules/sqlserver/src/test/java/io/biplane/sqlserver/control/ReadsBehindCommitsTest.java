@@ -25,6 +25,7 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -176,6 +177,11 @@ class ReadsBehindCommitsTest {
 
         @Override
         public void users(SortedMap<String, UserRecord> users) {}
+
+        @Override
+        public ZoneDefaults zoneDefaults() {
+            throw new UnsupportedOperationException();
+        }
 
         @Override
         public AddressBook nodes() {

@@ -274,6 +274,7 @@ final class BootstrapLayout {
                         .filter(other -> other != node)
                         .map(SimNode::name)
                         .toList(),
+                config.virtualized(),
                 new NodeBoot.Kv(
                         config.storage().engine(),
                         config.storage().cacheBytes(),

@@ -64,7 +64,8 @@ final class ClusterBinder {
                         fields.value(ClusterKeys.REPLICATION),
                         fields.value(ClusterKeys.STORAGE),
                         fields.value(ClusterKeys.CACHE),
-                        pins.pins()),
+                        pins.pins(),
+                        new ZoneBinder(context, fields).bind(nodes(fields))),
                 entry.position()));
     }
 

@@ -148,6 +148,7 @@ final class ExpectBinder {
                     TENANT_ISOLATION,
                     CLUSTER_ISOLATION,
                     EFFECTIVE_SETTINGS,
+                    ZONES_OBEYED,
                     VERSION_ORDER -> List.of(WorkloadSpec.Kind.values());
         };
         if (load.isPresent() && !fitting.contains(load.get().workload().kind())) {

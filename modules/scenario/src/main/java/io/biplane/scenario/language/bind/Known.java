@@ -9,6 +9,7 @@ import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.StorageSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
+import io.biplane.scenario.model.ZoneSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.RangeRef;
@@ -323,6 +324,23 @@ record Known(
     /** Whether a name, with its cluster's or without, is that of a system virtual cluster. */
     static boolean isSystem(String virtualCluster) {
         return ("." + virtualCluster).endsWith("." + SYSTEM);
+    }
+
+    /** Reports a zone of a virtual cluster or load that does not exist. */
+    void checkZone(ClusterSpec cluster, ZoneSpec zone) {
+        if (zone.virtualCluster().equals(SYSTEM)) {
+            report(
+                    zone.position(),
+                    "the system virtual cluster has no zones",
+                    "name an application's, such as main; that also works with 'virtualized: false'");
+            return;
+        }
+        String name = (clusters.areSeveral() ? cluster.name() + "." : "") + zone.virtualCluster();
+        String found = virtualCluster(name, zone.position());
+        zone.table()
+                .filter(table -> checkLoad(table, zone.position()).isPresent())
+                .ifPresent(table -> checkTable(
+                        new RangeRef.OfTable(found, table, 1, false), false, zone.position()));
     }
 
     /** Reports a pinned range that does not exist. */

@@ -125,6 +125,8 @@ public final class ScenarioBinder {
         Known all = known.withLoads(loads);
         clusters.forEach(
                 cluster -> cluster.storage().pins().forEach(pin -> all.checkPin(cluster, pin)));
+        clusters.forEach(
+                cluster -> cluster.storage().zones().forEach(zone -> all.checkZone(cluster, zone)));
         List<TimelineStep> written = timeline(fields, all, horizonNanos);
         FaultBudget budget = budget(fields, written, clusters, horizonNanos);
         if (isSound(fields, all)) {

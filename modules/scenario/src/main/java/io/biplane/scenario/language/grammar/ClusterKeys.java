@@ -142,6 +142,10 @@ public final class ClusterKeys {
             "replicas",
             new MapShape<>(TargetText.PINNED, PINNED, 0),
             "Nodes of single tables or ranges, in place of the spreading: main.kv: [n1, n2, n4].");
+    public static final SchemaKey<List<MapShape.Named<String, Fields>>> ZONE_CONFIGS = optional(
+            "zone_configs",
+            new MapShape<>(ZoneKeys.TARGET, ZoneKeys.ZONE, 0),
+            "Replication zones: a virtual cluster's default zone, or that of a load's table.");
     public static final SchemaKey<StorageSpec.Engine> STORAGE = defaulted(
             "storage",
             ScalarType.oneOf(
@@ -174,6 +178,7 @@ public final class ClusterKeys {
             CORES,
             REPLICATION,
             REPLICAS,
+            ZONE_CONFIGS,
             STORAGE,
             CACHE);
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Names, versions, words and free text. */
 public final class Names {
-    static final String NAME = "[a-z]([a-z0-9-]*[a-z0-9])?";
+    public static final String NAME = "[a-z]([a-z0-9-]*[a-z0-9])?";
     /** Before a name, which of several clusters is meant. */
     static final String IN_CLUSTER = "(?:[a-z](?:[a-z0-9-]*[a-z0-9])?\\.)?";
 

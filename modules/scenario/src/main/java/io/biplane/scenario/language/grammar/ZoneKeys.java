@@ -1,0 +1,78 @@
+package io.biplane.scenario.language.grammar;
+
+import static io.biplane.scenario.language.schema.SchemaKey.optional;
+
+import io.biplane.scenario.language.schema.BadValue;
+import io.biplane.scenario.language.schema.ScalarType;
+import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.language.schema.SectionShape;
+import io.biplane.scenario.language.types.Names;
+import io.biplane.scenario.language.types.Quantities;
+import io.biplane.settings.zone.ZoneField;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Keys of {@code clusters.<name>.zone_configs.<target>}. */
+@NullMarked
+public final class ZoneKeys {
+    private static final String TARGET_PATTERN = Names.NAME + "(\\." + Names.NAME + ")?";
+
+    /** A virtual cluster, or the table of a load in it. */
+    static final ScalarType<String> TARGET = ScalarType.text(
+            "zone-target",
+            "a virtual cluster such as main, or a table such as main.kv",
+            "main.kv",
+            TARGET_PATTERN,
+            (text, position) -> {
+                if (!text.matches(TARGET_PATTERN)) {
+                    throw BadValue.shape(
+                            "'" + text + "' is neither a virtual cluster nor a table",
+                            "main for its default zone, or main.kv for the table of a load");
+                }
+                return text;
+            });
+
+    public static final SchemaKey<Integer> NUM_REPLICAS = optional(
+            ZoneField.NUM_REPLICAS.toString(),
+            Quantities.count("replica-count", 1, 300),
+            "Voters of each range, as far as the nodes suffice.");
+    public static final SchemaKey<String> CONSTRAINTS = optional(
+            ZoneField.CONSTRAINTS.toString(),
+            quoted(ZoneField.CONSTRAINTS, "[+region=us-east]"),
+            "Where all replicas have to be, or so many each: \"{+region=us-east: 2, +region=us-west: 1}\". A minus prohibits.");
+    public static final SchemaKey<String> LEASE_PREFERENCES = optional(
+            ZoneField.LEASE_PREFERENCES.toString(),
+            quoted(ZoneField.LEASE_PREFERENCES, "[[+region=us-east]]"),
+            "Which replica should have the lease, the best first. A table that sets it sets constraints too, if only to \"[]\".");
+    public static final SchemaKey<Integer> GC_TTL_SECONDS = optional(
+            ZoneField.GC_TTL_SECONDS.toString(),
+            Quantities.count("ttl-seconds", 1, 1_000_000_000),
+            "How long overwritten versions can be read, in place of timings.gc_ttl.");
+
+    static final SectionShape ZONE = SectionShape.of(
+            "zone-config",
+            "The fields of CONFIGURE ZONE (docs/ranges.md). The scenario begins when the ranges have moved accordingly.",
+            NUM_REPLICAS,
+            CONSTRAINTS,
+            LEASE_PREFERENCES,
+            GC_TTL_SECONDS);
+
+    private ZoneKeys() {}
+
+    private static ScalarType<String> quoted(ZoneField field, String example) {
+        return ScalarType.text(
+                "zone-" + field.toString().replace('_', '-'),
+                "a text in quotes such as \"" + example + "\"",
+                example,
+                ".*",
+                (text, position) -> {
+                    try {
+                        return field.canonical(text);
+                    } catch (IllegalArgumentException malformed) {
+                        throw BadValue.shape(
+                                String.valueOf(malformed.getMessage()),
+                                "write it as " + field.example());
+                    }
+                });
+    }
+}

@@ -1,0 +1,102 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
+import io.biplane.kv.keys.SpanConfigKeys;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.sql.admin.ZonePort;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.ScanPage;
+import io.biplane.sqlserver.zone.ZoneTree;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Keeps a virtual cluster's span config records equal to what its zones and tables say. Source:
+ * CockroachDB's span config reconciliation job.
+ *
+ * <p>Zones and records lie in different ranges, so no transaction writes both. Every SQL server
+ * therefore compares them when its poll shows a change, and at its start. A virtual cluster that
+ * never had a zone causes no traffic.
+ *
+ * <p>The records are read before the zones, and written only if they are unchanged. So a slow
+ * server cannot undo the write of a faster one. It can still write a state that was reverted
+ * meanwhile and then die, which the periodic comparison repairs.
+ */
+@NullMarked
+public final class ZoneReconciler {
+    /** Polls between two comparisons without a change. Our choice. */
+    private static final int POLLS_MAX = 30;
+
+    private final ControlContext context;
+
+    /** What the poll showed before the last comparison that succeeded. */
+    private Optional<Inputs> reconciled = Optional.empty();
+
+    private int pollsSince;
+    private boolean isRunning;
+
+    private record Inputs(
+            SortedMap<ZonePort.ZoneId, ZoneConfig> zones, SortedMap<Key, Long> descriptors) {}
+
+    /** @param context of the SQL server itself */
+    public ZoneReconciler(ControlContext context) {
+        this.context = context;
+    }
+
+    /**
+     * The server has read its rows.
+     *
+     * @param descriptors their versions, by key
+     */
+    public void onPoll(
+            SortedMap<ZonePort.ZoneId, ZoneConfig> zones, SortedMap<Key, Long> descriptors) {
+        if (zones.isEmpty() || isRunning) {
+            return;
+        }
+        Optional<Inputs> inputs = Optional.of(new Inputs(zones, descriptors));
+        if (inputs.equals(reconciled) && ++pollsSince < POLLS_MAX) {
+            return;
+        }
+        isRunning = true;
+        pollsSince = 0;
+        Transactions.run(context.kv(), this::reconcile).onComplete(outcome -> {
+            isRunning = false;
+            reconciled = outcome instanceof Promise.Success<?> ? inputs : Optional.empty();
+        });
+    }
+
+    private Promise<ZoneTree> reconcile(KvTransaction transaction) {
+        TenantId tenant = context.server().tenant();
+        return Transactions.scan(
+                        transaction,
+                        SpanConfigKeys.records(ZoneTree.span(tenant)),
+                        new ArrayList<>())
+                .flatMap(stored -> new ZoneStatements(context)
+                        .tree()
+                        .then(tree -> write(transaction, stored, tree.records(tenant))));
+    }
+
+    private static void write(
+            KvTransaction transaction,
+            List<ScanPage.Pair> stored,
+            SortedMap<Key, ZoneConfig> wanted) {
+        TreeMap<Key, ZoneConfig> missing = new TreeMap<>(wanted);
+        for (ScanPage.Pair record : stored) {
+            Key start = SpanConfigKeys.start(record.key());
+            missing.remove(start, ZoneConfig.read(record.value()));
+            if (!wanted.containsKey(start)) {
+                transaction.delete(record.key());
+            }
+        }
+        missing.forEach(
+                (start, config) -> transaction.put(SpanConfigKeys.record(start), config.bytes()));
+    }
+}

@@ -1,0 +1,148 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.kv.address.Locality;
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.zone.Constraint;
+import io.biplane.settings.zone.SpanConfig;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.settings.zone.ZoneField;
+import io.biplane.sql.admin.ZonePort.ZoneId;
+import io.biplane.sql.ast.Query;
+import io.biplane.sql.ast.ZoneStatement;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sqlserver.zone.ZoneTree;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Who may use zones, and which zones are valid. Refusals are thrown as {@link SqlException}. Source
+ * of the codes and texts: CockroachDB {@code set_zone_config.go}.
+ */
+@NullMarked
+final class ZoneRules {
+    private static final Setting<Boolean> MAY_CONFIGURE = Setting.bool(
+            "sql.virtual_cluster.feature_access.zone_configs.enabled", SettingScope.SYSTEM_VISIBLE);
+
+    /** Whether constraints may name other tiers than {@link #PUBLIC_TIERS}. */
+    private static final Setting<Boolean> MAY_NAME_ANY_TIER = Setting.bool(
+            "sql.virtual_cluster.feature_access.zone_configs_unrestricted.enabled",
+            SettingScope.SYSTEM_VISIBLE);
+
+    private static final List<String> PUBLIC_TIERS = List.of("region", "zone");
+
+    /** Fields of the modelled system that would have no effect here. */
+    private static final List<String> UNSUPPORTED_FIELDS = List.of(
+            "global_reads",
+            "num_voters",
+            "range_max_bytes",
+            "range_min_bytes",
+            "voter_constraints");
+
+    private ZoneRules() {}
+
+    static void checkAccess(ZoneStatement statement, ServerView server) {
+        if (server.tenant().isSystem() && server.zoneDefaults().isVirtualized()) {
+            throw SqlError.of(
+                            SqlState.INSUFFICIENT_PRIVILEGE,
+                            "the system virtual cluster has no zones")
+                    .hint(
+                            "Connect to a virtual cluster, as with options=-ccluster=main. Each has its own zones.")
+                    .toException();
+        }
+        if (statement.isChange()) {
+            RangeRules.require(MAY_CONFIGURE, server);
+        }
+    }
+
+    static ZoneField field(Query.Name name) {
+        String hint = "The fields are "
+                + Stream.of(ZoneField.values())
+                        .map(ZoneField::toString)
+                        .collect(Collectors.joining(", "))
+                + ".";
+        if (UNSUPPORTED_FIELDS.contains(name.text())) {
+            throw SqlError.unsupported("the zone field " + name.text(), hint, name.position())
+                    .toException();
+        }
+        return ZoneField.named(name.text())
+                .orElseThrow(() -> SqlError.of(
+                                SqlState.INVALID_PARAMETER_VALUE,
+                                "unsupported zone config parameter: \"" + name.text() + "\"")
+                        .at(name.position())
+                        .hint(hint)
+                        .toException());
+    }
+
+    /** Checks a change of {@code zone}, and what it means for the zones that inherit from it. */
+    static void checkChange(ZoneTree before, ZoneTree after, ZoneId zone, ServerView server) {
+        SpanConfig defaults = server.zoneDefaults().config();
+        for (ZoneId each : after.zones().keySet()) {
+            defaults.with(after.resolved(each)).problem().ifPresent(problem -> {
+                throw invalid(each.equals(zone) ? problem : after.target(each) + ": " + problem);
+            });
+        }
+        if (!zone.equals(ZoneId.DEFAULT)) {
+            after.zones()
+                    .getOrDefault(zone, ZoneConfig.EMPTY)
+                    .tandemProblem()
+                    .ifPresent(problem -> {
+                        throw invalid(problem);
+                    });
+        }
+        // Those that are in force stay valid when their last node has left.
+        List<Constraint> inForce = defaults.with(before.resolved(zone)).allConstraints();
+        defaults.with(after.zones().getOrDefault(zone, ZoneConfig.EMPTY)).allConstraints().stream()
+                .filter(constraint -> !inForce.contains(constraint))
+                .forEach(constraint -> checkConstraint(constraint, server));
+        // An index that was created after the zone of the primary index follows the rows.
+        List<ZoneId> earlier = before.separatedIndexes(defaults);
+        List<ZoneId> separated = new ArrayList<>(after.separatedIndexes(defaults));
+        separated.removeIf(index -> earlier.contains(index) && !after.zones().containsKey(index));
+        if (!separated.isEmpty()) {
+            throw SqlError.unsupported(
+                            "a zone that separates " + after.target(separated.get(0))
+                                    + " from its rows",
+                            "A row and its index entries must share a range. Configure the zone of the table.",
+                            0)
+                    .toException();
+        }
+    }
+
+    /** A prohibition may name a locality that gets its first node later. */
+    private static void checkConstraint(Constraint constraint, ServerView server) {
+        if (!PUBLIC_TIERS.contains(constraint.key())) {
+            RangeRules.require(MAY_NAME_ANY_TIER, server);
+        }
+        List<Locality> localities =
+                server.nodes().members().stream().map(server.nodes()::locality).toList();
+        if (constraint.isRequired()
+                && localities.stream().noneMatch(place -> place.satisfies(constraint))) {
+            throw SqlError.of(
+                            SqlState.CHECK_VIOLATION,
+                            "constraint \"" + constraint
+                                    + "\" matches no existing nodes within the cluster")
+                    .hint("The nodes have "
+                            + localities.stream()
+                                    .flatMap(place -> place.tiers().stream())
+                                    .map(Locality.Tier::toString)
+                                    .distinct()
+                                    .sorted()
+                                    .collect(Collectors.joining(", "))
+                            + ".")
+                    .toException();
+        }
+    }
+
+    static SqlException invalid(String problem) {
+        return new SqlException(
+                SqlState.CHECK_VIOLATION, "could not validate zone config: " + problem);
+    }
+}

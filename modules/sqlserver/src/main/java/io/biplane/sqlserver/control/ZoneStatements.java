@@ -1,0 +1,184 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.settings.zone.SpanConfig;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.settings.zone.ZoneField;
+import io.biplane.sql.admin.ZonePort;
+import io.biplane.sql.ast.Query;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.ddl.CatalogStore;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.SqlType;
+import io.biplane.sqlserver.zone.ZoneTable;
+import io.biplane.sqlserver.zone.ZoneTree;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Reads and writes {@code system.zones} for a session. A change is done when its row is written;
+ * {@link ZoneReconciler} passes it on to the ranges.
+ */
+@NullMarked
+final class ZoneStatements implements ZonePort {
+    private final ControlContext context;
+    private final ZoneTable table;
+    private final SpanConfig defaults;
+
+    ZoneStatements(ControlContext context) {
+        this.context = context;
+        this.table = new ZoneTable(context.server().tenant());
+        this.defaults = context.server().zoneDefaults().config();
+    }
+
+    @Override
+    public SqlType fieldType(Query.Name field) {
+        return ZoneRules.field(field).isNumber() ? SqlType.INT8 : SqlType.STRING;
+    }
+
+    @Override
+    public Promise<?> configure(ZoneId zone, List<Assignment> assignments) {
+        return change(
+                zone,
+                tree -> Optional.of(
+                        assignments.isEmpty()
+                                ? ZoneConfig.EMPTY
+                                : assigned(tree, zone, assignments)));
+    }
+
+    private ZoneConfig assigned(ZoneTree tree, ZoneId zone, List<Assignment> assignments) {
+        ZoneConfig set = ZoneConfig.EMPTY;
+        for (Assignment assignment : assignments) {
+            ZoneField field = ZoneRules.field(assignment.field());
+            int position = assignment.field().position();
+            if (set.value(field).isPresent()) {
+                throw new SqlException(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        "duplicate zone config parameter: \"" + field + "\"",
+                        position);
+            }
+            try {
+                set = set.with(
+                        field, assignment.value().orElseGet(() -> inherited(tree, zone, field)));
+            } catch (IllegalArgumentException malformed) {
+                throw SqlError.of(
+                                SqlState.INVALID_PARAMETER_VALUE,
+                                "invalid " + field + ": " + malformed.getMessage())
+                        .at(position)
+                        .hint("Write it as in " + field + " = " + field.example() + ".")
+                        .toException();
+            }
+        }
+        return tree.zones().getOrDefault(zone, ZoneConfig.EMPTY).with(set);
+    }
+
+    private String inherited(ZoneTree tree, ZoneId zone, ZoneField field) {
+        ZoneId parent = tree.parent(zone)
+                .orElseThrow(() -> ZoneRules.invalid(
+                        "RANGE default has no parent to copy " + field + " from"));
+        return defaults.with(tree.resolved(parent)).value(field);
+    }
+
+    @Override
+    public Promise<?> discard(ZoneId zone) {
+        if (zone.equals(ZoneId.DEFAULT)) {
+            throw SqlError.of(SqlState.CHECK_VIOLATION, "cannot remove default zone")
+                    .hint("Reset it with CONFIGURE ZONE USING DEFAULT.")
+                    .toException();
+        }
+        return change(zone, tree -> Optional.empty());
+    }
+
+    /**
+     * Also deletes the rows of dropped objects, and writes that of the default zone. That row
+     * stays, so the servers keep reconciling after the last other zone is gone.
+     */
+    private Promise<?> change(ZoneId zone, Function<ZoneTree, Optional<ZoneConfig>> next) {
+        return Transactions.run(
+                context.kv(),
+                transaction -> stored(transaction)
+                        .flatMap(stored -> catalog(transaction).then(catalog -> {
+                            ZoneTree before = new ZoneTree(catalog, stored);
+                            if (!before.exists(zone)) {
+                                throw new SqlException(
+                                        SqlState.UNDEFINED_OBJECT,
+                                        "the object of the zone has just been dropped");
+                            }
+                            ZoneTree after = before.with(zone, next.apply(before));
+                            ZoneRules.checkChange(before, after, zone, context.server());
+                            table.write(transaction, stored, after.zones());
+                        })));
+    }
+
+    @Override
+    public Promise<Zone> effective(ZoneId zone, CatalogSnapshot catalog) {
+        return tree(catalog)
+                .map(tree -> shown(tree, tree.nearest(zone), List.of(ZoneField.values())));
+    }
+
+    @Override
+    public Promise<List<Zone>> all(CatalogSnapshot catalog) {
+        return tree(catalog)
+                .map(tree -> tree.zones().entrySet().stream()
+                        .map(zone -> shown(
+                                tree,
+                                zone.getKey(),
+                                zone.getKey().equals(ZoneId.DEFAULT)
+                                        ? List.of(ZoneField.values())
+                                        : zone.getValue().values().keySet()))
+                        .toList());
+    }
+
+    private Zone shown(ZoneTree tree, ZoneId zone, Collection<ZoneField> fields) {
+        SpanConfig config = defaults.with(tree.resolved(zone));
+        // The syntax of constraints has no single quotes.
+        String assignments = fields.stream()
+                .map(field -> "\n\t" + field + " = "
+                        + (field.isNumber()
+                                ? config.value(field)
+                                : "'" + config.value(field) + "'"))
+                .collect(Collectors.joining(","));
+        String target = tree.target(zone);
+        return new Zone(
+                target,
+                "ALTER " + target + " CONFIGURE ZONE USING"
+                        + (fields.isEmpty() ? " DEFAULT" : assignments));
+    }
+
+    private Promise<ZoneTree> tree(CatalogSnapshot catalog) {
+        return Transactions.run(context.kv(), this::stored)
+                .map(stored -> new ZoneTree(catalog, stored));
+    }
+
+    /** The zones and the catalog, as of one instant. */
+    Promise<ZoneTree> tree() {
+        return Transactions.run(
+                context.kv(),
+                transaction -> stored(transaction)
+                        .flatMap(stored -> catalog(transaction)
+                                .map(catalog -> new ZoneTree(catalog, stored))));
+    }
+
+    private Promise<SortedMap<ZoneId, ZoneConfig>> stored(KvTransaction transaction) {
+        return Transactions.scan(
+                        transaction, ZoneTable.span(context.server().tenant()), new ArrayList<>())
+                .map(table::read);
+    }
+
+    private Promise<CatalogSnapshot> catalog(KvTransaction transaction) {
+        return new CatalogStore(TenantKeys.prefix(context.server().tenant())).load(transaction);
+    }
+}

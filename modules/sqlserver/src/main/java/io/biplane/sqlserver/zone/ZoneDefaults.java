@@ -1,0 +1,12 @@
+package io.biplane.sqlserver.zone;
+
+import io.biplane.settings.zone.SpanConfig;
+
+/**
+ * What a process is started with, as far as zones depend on it.
+ *
+ * @param config the fields of {@code RANGE default} that no statement has set
+ * @param isVirtualized whether applications have virtual clusters of their own. The system virtual
+ *     cluster then has no zones
+ */
+public record ZoneDefaults(SpanConfig config, boolean isVirtualized) {}

@@ -1,0 +1,173 @@
+package io.biplane.sqlserver.zone;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.settings.zone.SpanConfig;
+import io.biplane.settings.zone.ZoneConfig;
+import io.biplane.sql.admin.ZonePort.ZoneId;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.parse.Unparser;
+import io.biplane.sql.types.KeyEncoding;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The zones of one virtual cluster, over one snapshot of its catalog. Immutable. */
+public final class ZoneTree {
+    private final CatalogSnapshot catalog;
+    private final SortedMap<ZoneId, ZoneConfig> zones = new TreeMap<>();
+
+    /** @param stored may lack the default zone, and may have zones of dropped objects */
+    public ZoneTree(CatalogSnapshot catalog, SortedMap<ZoneId, ZoneConfig> stored) {
+        this.catalog = catalog;
+        zones.put(ZoneId.DEFAULT, ZoneConfig.EMPTY);
+        zones.putAll(stored);
+        zones.keySet().removeIf(zone -> !exists(zone));
+    }
+
+    /** The default zone, and those of the objects that exist. */
+    public SortedMap<ZoneId, ZoneConfig> zones() {
+        return Collections.unmodifiableSortedMap(zones);
+    }
+
+    /** This tree with a zone set, or without it. */
+    public ZoneTree with(ZoneId zone, Optional<ZoneConfig> config) {
+        TreeMap<ZoneId, ZoneConfig> next = new TreeMap<>(zones);
+        config.ifPresentOrElse(own -> next.put(zone, own), () -> next.remove(zone));
+        return new ZoneTree(catalog, next);
+    }
+
+    /** Whether the catalog has the zone's object. */
+    public boolean exists(ZoneId zone) {
+        return zone.equals(ZoneId.DEFAULT)
+                || catalog.database(zone.object()).isPresent()
+                || catalog.table(zone.object())
+                        .filter(table -> zone.index() == 0
+                                || indexName(table, zone.index()).isPresent())
+                        .isPresent();
+    }
+
+    /** The zone that one inherits from; the default zone has none. */
+    public Optional<ZoneId> parent(ZoneId zone) {
+        if (zone.equals(ZoneId.DEFAULT)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                zone.index() != 0
+                        ? ZoneId.of(zone.object())
+                        : catalog.table(zone.object())
+                                .map(table -> ZoneId.of(table.databaseId()))
+                                .orElse(ZoneId.DEFAULT));
+    }
+
+    /** The fields that a zone sets or inherits. */
+    public ZoneConfig resolved(ZoneId zone) {
+        ZoneConfig inherited = parent(zone).map(this::resolved).orElse(ZoneConfig.EMPTY);
+        return zones.containsKey(zone) ? inherited.with(zones.get(zone)) : inherited;
+    }
+
+    /**
+     * The object's own zone, or the one that it follows. An index without a zone follows the rows,
+     * also when it was created after the zone of the primary index.
+     */
+    public ZoneId nearest(ZoneId zone) {
+        if (zones.containsKey(zone)) {
+            return zone;
+        }
+        return nearest(
+                zone.index() > KeyEncoding.PRIMARY_INDEX_ID
+                        ? rowsOf(zone.object())
+                        : parent(zone).orElseThrow());
+    }
+
+    /** The secondary indexes whose configuration differs from that of their rows. */
+    public List<ZoneId> separatedIndexes(SpanConfig defaults) {
+        List<ZoneId> separated = new ArrayList<>();
+        for (TableDescriptor table : catalog.tables()) {
+            for (IndexDescriptor index : table.indexes()) {
+                ZoneId zone = new ZoneId(table.id(), index.id());
+                if (!defaults.with(resolved(zone))
+                        .equals(defaults.with(resolved(rowsOf(table.id()))))) {
+                    separated.add(zone);
+                }
+            }
+        }
+        return separated;
+    }
+
+    /**
+     * The keys whose records a virtual cluster writes. The system's own ranges are not among them.
+     */
+    public static Span span(TenantId tenant) {
+        return tenant.isSystem()
+                ? new Span(
+                        TenantKeys.table(tenant, TenantKeys.FIRST_USER_TABLE_ID),
+                        Keyspace.TENANTS_START)
+                : TenantKeys.span(tenant);
+    }
+
+    /**
+     * The span config records, by the first key that they apply to. Neighbouring tables with equal
+     * zones share one, so that they stay in one range; ids of dropped tables go with the table
+     * before them.
+     */
+    public SortedMap<Key, ZoneConfig> records(TenantId tenant) {
+        ZoneConfig fallback = resolved(ZoneId.DEFAULT);
+        TreeMap<Key, ZoneConfig> starts = new TreeMap<>();
+        starts.put(span(tenant).start(), fallback);
+        long nextId = TenantKeys.FIRST_USER_TABLE_ID;
+        for (TableDescriptor table : catalog.tables()) {
+            starts.put(TenantKeys.table(tenant, table.id()), resolved(rowsOf(table.id())));
+            nextId = table.id() + 1;
+        }
+        starts.put(TenantKeys.table(tenant, nextId), fallback);
+        TreeMap<Key, ZoneConfig> records = new TreeMap<>();
+        starts.forEach((start, config) -> {
+            if (records.isEmpty() || !records.lastEntry().getValue().equals(config)) {
+                records.put(start, config);
+            }
+        });
+        return records;
+    }
+
+    /** The object as it is written after ALTER. */
+    public String target(ZoneId zone) {
+        if (zone.equals(ZoneId.DEFAULT)) {
+            return "RANGE default";
+        }
+        Optional<DatabaseDescriptor> database = catalog.database(zone.object());
+        if (database.isPresent()) {
+            return "DATABASE " + Unparser.name(database.get().name());
+        }
+        TableDescriptor table = catalog.table(zone.object()).orElseThrow();
+        String name = Unparser.name(catalog.qualifiedName(table).database()) + ".public."
+                + Unparser.name(table.name());
+        return zone.index() == 0
+                ? "TABLE " + name
+                : "INDEX " + name + "@"
+                        + Unparser.name(indexName(table, zone.index()).orElseThrow());
+    }
+
+    private static ZoneId rowsOf(long table) {
+        return new ZoneId(table, KeyEncoding.PRIMARY_INDEX_ID);
+    }
+
+    private static Optional<String> indexName(TableDescriptor table, long id) {
+        return id == KeyEncoding.PRIMARY_INDEX_ID
+                ? Optional.of(table.primaryKeyName())
+                : table.indexes().stream()
+                        .filter(index -> index.id() == id)
+                        .map(IndexDescriptor::name)
+                        .findFirst();
+    }
+}
