@@ -385,7 +385,10 @@ final class Trial {
             thrown = RunningTest.lead(
                     run,
                     () -> new StepReader(
-                            "Chaos", file.expanded(seed, run.scenario().variant()), run.scenario()),
+                            "Chaos",
+                            file.expanded(seed, run.scenario().variant()),
+                            run.scenario(),
+                            run.clusters()::rangeCount),
                     claims,
                     trace,
                     body::run);

@@ -16,6 +16,7 @@ import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Datums;
@@ -78,6 +79,7 @@ final class AdminVerbs {
         table.add(AdminVerb.Finalize.class, this::finalizeVersion);
         table.add(AdminVerb.SetSetting.class, this::set);
         table.add(AdminVerb.Sql.class, this::sql);
+        table.add(AdminVerb.Split.class, this::split);
         table.add(AdminVerb.TransferLease.class, this::transferLease);
         table.add(AdminVerb.TransferLeadership.class, this::transferLeadership);
     }
@@ -287,6 +289,45 @@ final class AdminVerbs {
             }
             progress.complete();
         });
+    }
+
+    /**
+     * A split can be repeated safely, so it is sent until the answer is about the statement itself.
+     */
+    void split(AdminVerb.Split split, Firing firing) {
+        SimCluster cluster = world.clusters().of(split.virtualCluster());
+        String virtualCluster = world.clusters().addressOf(split.virtualCluster());
+        String key = split.key()
+                .orElseGet(
+                        () -> String.valueOf(targets.splitKey(firing.step().id(), split.table())));
+        String database = cluster.storedTables()
+                .named(virtualCluster, split.table())
+                .map(table -> Unparser.name(table.name().database()) + ".public.")
+                .orElse("");
+        String statement = "ALTER TABLE " + database + Unparser.name(split.table())
+                + " SPLIT AT VALUES ('" + key.replace("'", "''") + "')";
+        waiting.forOperatorsNode(
+                cluster,
+                again -> cluster.runSql(virtualCluster, statement, result -> {
+                    if (result.error().filter(AdminVerbs::isTransient).isPresent()) {
+                        world.simulation().after(TURNED_AWAY_NANOS, again);
+                    } else {
+                        judge(result, Optional.empty(), firing);
+                        firing.progress().complete();
+                    }
+                }));
+    }
+
+    private static boolean isTransient(SqlError error) {
+        return switch (error.state()) {
+            case CONNECTION_FAILURE,
+                    CONNECTION_EXCEPTION,
+                    ADMIN_SHUTDOWN,
+                    SERIALIZATION_FAILURE,
+                    STATEMENT_COMPLETION_UNKNOWN,
+                    UNCATEGORIZED -> true;
+            default -> false;
+        };
     }
 
     private void runAgainIfLost(String virtualCluster, String statement, Firing firing) {

@@ -38,7 +38,11 @@ import java.util.stream.Stream;
 
 /** Finds the nodes a target means at the moment it is asked. */
 final class TargetResolver {
+    /** One of so many random splits is exactly at a row, the edge case of a border. Our choice. */
+    private static final int SPLITS_PER_ROW_KEY = 4;
+
     private final Scenario scenario;
+    private final TableRanges tables;
     private final SimClusters clusters;
     private final UnaryOperator<String> gatewayOf;
     /** Streams of random numbers by name. */
@@ -60,6 +64,7 @@ final class TargetResolver {
             Function<String, SimRandom> streams) {
         this.scenario = scenario;
         this.clusters = clusters;
+        this.tables = new TableRanges(scenario, clusters);
         this.gatewayOf = gatewayOf;
         this.streams = streams;
         scenario.timeline().forEach(step -> byChanceAlone.add(step.id()));
@@ -158,14 +163,7 @@ final class TargetResolver {
     /** The range a reference means; empty when there is none of that number. */
     Optional<PlacedRange> range(RangeRef reference) {
         if (reference instanceof RangeRef.OfTable table) {
-            SimCluster cluster = clusters.of(table.virtualCluster());
-            int number =
-                    Translation.tablesOf(scenario, table.virtualCluster()).indexOf(table.table());
-            List<RangeDescriptor> ranges =
-                    cluster.tableRanges(clusters.within(table.virtualCluster()), number);
-            return table.index() <= ranges.size()
-                    ? Optional.of(new PlacedRange(cluster, ranges.get(table.index() - 1)))
-                    : Optional.empty();
+            return tables.find(table);
         }
         if (reference instanceof RangeRef.OfSystem system) {
             SimCluster cluster = clusters.of(system.system());
@@ -214,9 +212,7 @@ final class TargetResolver {
         if (cluster.systemTablesRange().id().equals(id)) {
             return "system.tables";
         }
-        return cluster.config().virtualClusters().stream()
-                .flatMap(virtualCluster -> tableRange(cluster, virtualCluster.name(), id).stream())
-                .findFirst()
+        return tables.nameOf(cluster, id)
                 .or(() -> cluster.range(id)
                         .map(range -> keyspace(cluster, range.span().start())))
                 .orElse(id.toString());
@@ -246,21 +242,21 @@ final class TargetResolver {
     }
 
     /**
-     * Name of a range in a virtual cluster's tables; a virtual cluster without loads has one called
-     * data.
+     * A key at which to split a table: one of its load's keys, or any integer between them.
+     *
+     * @param asker id of the step that asks
      */
-    private Optional<String> tableRange(SimCluster cluster, String virtualCluster, RangeId id) {
-        List<String> tables = Translation.tablesOf(scenario, cluster.fullName(virtualCluster));
-        for (int table = 0; table < Math.max(1, tables.size()); table++) {
-            List<RangeDescriptor> ranges = cluster.tableRanges(virtualCluster, table);
-            for (int i = 0; i < ranges.size(); i++) {
-                if (ranges.get(i).id().equals(id)) {
-                    String name = tables.isEmpty() ? "data" : tables.get(table);
-                    return Optional.of(virtualCluster + "." + name + "/" + (i + 1));
-                }
-            }
+    long splitKey(String asker, String table) {
+        SimRandom random = streams.apply("scenario.split." + asker);
+        long[] keys = TableRanges.loadKeys(scenario, table).sorted().toArray();
+        if (keys.length == 0) {
+            return random.nextLong();
         }
-        return Optional.empty();
+        long key = keys[random.nextInt(keys.length)];
+        long width = keys[keys.length - 1] - keys[0];
+        return width == 0 || random.nextInt(SPLITS_PER_ROW_KEY) == 0
+                ? key
+                : keys[0] + Long.remainderUnsigned(random.nextLong(), width);
     }
 
     private List<String> resolve(Target target, Others others, Draw draw) {

@@ -197,7 +197,8 @@ public final class Translation {
             return Subject.LINK;
         }
         if (verb instanceof AdminVerb.TransferLease
-                || verb instanceof AdminVerb.TransferLeadership) {
+                || verb instanceof AdminVerb.TransferLeadership
+                || verb instanceof AdminVerb.Split) {
             return Subject.RANGE;
         }
         return verb instanceof AdminVerb.Sql ? Subject.VIRTUAL_CLUSTER : Subject.NODE;

@@ -28,6 +28,10 @@ public final class Voters {
     public void change(long atNanos, String host, StateChange change, SimClusters clusters) {
         if (change instanceof KvServerChange.ReplicasChanged changed) {
             place(atNanos, clusters.of(host), changed.range(), changed.replicas());
+        } else if (change instanceof KvServerChange.RangeSplit split) {
+            SimCluster cluster = clusters.of(host);
+            cluster.range(split.range())
+                    .ifPresent(left -> place(atNanos, cluster, split.right(), left.replicas()));
         } else if (change instanceof NodeChange.NodeMoved moved) {
             SimCluster cluster = clusters.of(host);
             cluster.ranges().stream()

@@ -45,7 +45,7 @@ final class SessionWorld implements AutoCloseable {
         this.border = new Border(cluster, link, plan.home());
         this.console = new Console(
                 run,
-                new StepReader("\\fault", plan.scenario(), scenario),
+                new StepReader("\\fault", plan.scenario(), scenario, run.clusters()::rangeCount),
                 tempo.apply(cluster),
                 plan.home());
         run.setUp();

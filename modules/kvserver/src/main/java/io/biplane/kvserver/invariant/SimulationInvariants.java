@@ -486,7 +486,8 @@ public final class SimulationInvariants implements ReplicaObserver {
         if (lease.start().isAfter(highest)) {
             return;
         }
-        String before = watch.server + " has served up to " + highest;
+        String before = (watch.server == null ? "the range it was split from" : watch.server)
+                + " has served up to " + highest;
         UnaryOperator<String> told = name -> node + " serves " + name + " under a lease from "
                 + lease.start() + ", but " + before;
         boolean ofWrongClock = lease.start().isAfter(watch.servedAt)

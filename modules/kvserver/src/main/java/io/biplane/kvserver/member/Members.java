@@ -191,4 +191,9 @@ public final class Members {
                 nextReplicaId,
                 before.splitEnforcedUntil());
     }
+
+    /** Whether the descriptor proves that a replica has left the range. */
+    public static boolean hasRemoved(RangeDescriptor descriptor, long replicaId) {
+        return replicaId < descriptor.nextReplicaId() && !contains(descriptor, replicaId);
+    }
 }

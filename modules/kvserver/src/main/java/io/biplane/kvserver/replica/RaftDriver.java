@@ -158,9 +158,7 @@ final class RaftDriver {
         if (state.isEmpty()) {
             return false;
         }
-        RangeDescriptor descriptor = state.get().descriptor();
-        boolean hasLeft =
-                replicaId < descriptor.nextReplicaId() && !Members.contains(descriptor, replicaId);
+        boolean hasLeft = Members.hasRemoved(state.get().descriptor(), replicaId);
         if (hasLeft) {
             send(new Outgoing.TooOld(from, replicaId));
         }

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 @NullMarked
 final class Splits {
     private static final String ALLOCATOR = "range-ids";
+    private static final String LOOKUP_PREFIX = "membership-lookup-";
 
     /** A split of this process whose new replica is starting. */
     private record Own(RangeId left, Addressing.Write records) {}
@@ -67,6 +68,22 @@ final class Splits {
                     new Own(split.left().id(), prepare(List.of(split.left(), split.right()))));
         }
         setup.engine().sync(synced);
+    }
+
+    /**
+     * A replica is in the way of a snapshot. Its range may have removed it without its noticing.
+     */
+    void onBlocking(RangeId range) {
+        String name = LOOKUP_PREFIX + range.value();
+        if (context.getChild(name).isEmpty()) {
+            replicas.find(range)
+                    .ifPresent(hosted -> hosted.descriptor()
+                            .ifPresent(stale -> context.spawn(
+                                    MembershipLookup.create(
+                                            setup, stale, hosted.replicaId(), hosted.ref()),
+                                    name)));
+        }
+        replicas.tell(range, Replica.CheckMembership.INSTANCE);
     }
 
     void onEnforced(RangeDescriptor range) {

@@ -357,8 +357,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
         } else if (notice instanceof ReplicaNotice.SplitEnforced enforced) {
             splits.onEnforced(enforced.descriptor());
         } else if (notice instanceof ReplicaNotice.SnapshotBlocked blocked) {
-            // The replica in the way may have been removed from its range without noticing.
-            replicas.tell(blocked.blocker(), Replica.CheckMembership.INSTANCE);
+            splits.onBlocking(blocked.blocker());
         } else if (notice instanceof ReplicaNotice.Gone gone) {
             deadlines.set(gone.range(), Long.MAX_VALUE);
             addressing.release(gone.range());

@@ -17,6 +17,7 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.MetaKeys;
@@ -252,6 +253,49 @@ class SplitTest {
             assertThat(cluster.replica(late, cluster.rangeOf(LEFT))).isEmpty();
             assertHealthy(cluster, late);
         }
+    }
+
+    /** Nobody whom the stale replica knows can tell it of its removal. */
+    @Test
+    void when_allPeersOfAStaleLeftHalfHaveLeft_then_theRightHalfStillGetsItsSnapshot() {
+        try (KvCluster cluster = ready(KvCluster.Spec.of(6))) {
+            int late = follower(cluster);
+            int holder = cluster.leaseholder(LEFT).orElseThrow();
+            RangeDescriptor before = cluster.plan.rangeOf(LEFT);
+            List<NodeId> spares = IntStream.rangeClosed(1, 6)
+                    .mapToObj(NodeId::new)
+                    .filter(node -> !before.isOn(node))
+                    .toList();
+            NodeId third = before.replicas().stream()
+                    .map(ReplicaDescriptor::node)
+                    .filter(node -> node.value() != late && node.value() != holder)
+                    .findFirst()
+                    .orElseThrow();
+            cluster.host(late).kill();
+            cluster.ask(holder, SPLIT);
+            replace(cluster, holder, new NodeId(late), spares.get(0));
+            replace(cluster, holder, third, spares.get(1));
+            cluster.order(holder, new Store.TransferLease(before.id(), spares.get(0)));
+            cluster.run(3 * SECONDS);
+            replace(cluster, spares.get(0).value(), new NodeId(holder), spares.get(2));
+            assertThat(addressed(cluster, holder).get(0).replicas())
+                    .extracting(ReplicaDescriptor::node)
+                    .containsExactlyElementsOf(spares);
+
+            cluster.boot(late);
+            cluster.run(15 * SECONDS);
+
+            assertThat(cluster.replica(late, before.id())).isEmpty();
+            assertHealthy(cluster, late);
+        }
+    }
+
+    private static void replace(KvCluster cluster, int holder, NodeId old, NodeId next) {
+        cluster.order(
+                holder,
+                new Store.ChangeReplicas(
+                        cluster.rangeOf(LEFT), Optional.of(next), Optional.of(old)));
+        cluster.run(15 * SECONDS);
     }
 
     /** Cuts the power at every so many events of a split; {@code -Dbiplane.stride=1} tries all. */

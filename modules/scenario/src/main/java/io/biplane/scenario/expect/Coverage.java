@@ -62,7 +62,8 @@ public record Coverage(
         PLAN_COLD("plan.cold", "a statement had to be planned afresh"),
         FLOW_REFUSED("flow.refused", "a draining SQL server refused a part of a query"),
         FLOW_CUT("flow.cut", "a draining SQL server cut a part of a query that ran too long"),
-        FLOW_RERUN("flow.rerun", "a distributed query ran again on its gateway alone");
+        FLOW_RERUN("flow.rerun", "a distributed query ran again on its gateway alone"),
+        RANGE_SPLIT("range.split", "a range was split");
 
         private final String stateChange;
         private final String summary;

@@ -1,5 +1,6 @@
 package io.biplane.scenario.language;
 
+import io.biplane.scenario.language.bind.RangeCounts;
 import io.biplane.scenario.language.bind.ScenarioBinder;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
@@ -42,6 +43,7 @@ public final class StepReader {
     private final String source;
     private final String world;
     private final Scenario run;
+    private final RangeCounts present;
     /** As typed, so that later ones can name them. */
     private final List<String> steps = new ArrayList<>();
 
@@ -61,7 +63,18 @@ public final class StepReader {
      * @param run what that comes to
      */
     public StepReader(String source, String scenario, Scenario run) {
+        this(source, scenario, run, RangeCounts.NONE);
+    }
+
+    /**
+     * The same, where steps may also name the tables and ranges that {@code present} has by then.
+     */
+    public StepReader(String source, String scenario, Scenario run, RangeCounts present) {
         this.source = source;
+        // Earlier steps are read again with each new one, so a dropped table stays known.
+        Map<String, Integer> seen = new TreeMap<>();
+        this.present = (virtualCluster, table) -> seen.merge(
+                virtualCluster + "." + table, present.of(virtualCluster, table), Math::max);
 
         this.world = withoutStory(scenario);
         this.run = run;
@@ -190,7 +203,8 @@ public final class StepReader {
                 new ScenarioBinder.Identity(
                         run.name(), run.seed(), Variant.ONLY, List.of(Variant.ONLY)),
                 context,
-                Stream.concat(run.timeline().stream(), leftOut.stream()).toList());
+                Stream.concat(run.timeline().stream(), leftOut.stream()).toList(),
+                present);
         Optional<Scenario> read =
                 TreeReader.read(source, text, problems).map(binder::expand).flatMap(binder::bind);
         problems.addAll(context.problems());

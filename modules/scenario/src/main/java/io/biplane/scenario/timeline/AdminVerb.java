@@ -170,4 +170,30 @@ public sealed interface AdminVerb extends Verb {
             return name() + " " + range + " to " + names.get(0).get(0);
         }
     }
+
+    /**
+     * {@code split}: {@code ALTER TABLE … SPLIT AT}.
+     *
+     * @param key a value of the table's first key column; empty for an integer chosen at random
+     */
+    record Split(String virtualCluster, String table, Optional<String> key) implements AdminVerb {
+        public static final VerbFacts FACTS =
+                new VerbFacts("split", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
+
+        @Override
+        public VerbFacts facts() {
+            return FACTS;
+        }
+
+        @Override
+        public List<List<Target>> sides() {
+            return List.of();
+        }
+
+        @Override
+        public String label(List<List<String>> names) {
+            return name() + " " + virtualCluster + "." + table
+                    + key.map(value -> " at " + value).orElse("");
+        }
+    }
 }

@@ -70,13 +70,14 @@ public record FaultBudget(
 
     /**
      * Whether a step does not take place if it is due in a quiet window: a firing of a repeated
-     * fault, restart or hand-over.
+     * fault, restart, split or hand-over.
      */
     public static boolean isKeptOutOfQuiet(TimelineStep step) {
         Verb verb = step.verb();
         return !step.id().equals(step.group())
                 && (verb.facts().fault()
                         || takesNodesInTurn(verb)
+                        || verb instanceof AdminVerb.Split
                         || verb instanceof AdminVerb.TransferLease
                         || verb instanceof AdminVerb.TransferLeadership);
     }

@@ -6,12 +6,14 @@ package io.biplane.scenario.timeline;
  */
 public sealed interface RangeRef {
     /**
-     * Range {@code index} of a load's table, in key order from 1. {@code main.kv} means the first
-     * that has rows.
+     * Range {@code index} of a table. Range 1 holds the table's first key. The others count in key
+     * order as the run begins, and then in the order in which splits create them, so a number keeps
+     * its meaning.
      *
      * @param virtualCluster name
-     * @param table name of the load whose table it is
-     * @param isNumbered false of a name without a number until its load is known; its index is 1
+     * @param table name of a table, or of the load whose table it is
+     * @param isNumbered false for the first range that has rows, until its number is known. It
+     *     stays false if the table may be split: the range is then found when it is needed
      */
     record OfTable(String virtualCluster, String table, int index, boolean isNumbered)
             implements RangeRef {
@@ -22,7 +24,7 @@ public sealed interface RangeRef {
 
         @Override
         public String toString() {
-            return virtualCluster + "." + table + "/" + index;
+            return virtualCluster + "." + table + (isNumbered ? "/" + index : "");
         }
     }
 

@@ -9,13 +9,11 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.address.Locality;
 import io.biplane.kv.address.NodeDescriptor;
-import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
-import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.join.JoinServer;
 import io.biplane.node.supervisor.NodeBoot;
@@ -286,13 +284,8 @@ final class BootstrapLayout {
                         config.storage().loading()));
     }
 
-    static List<RangeDescriptor> tableRanges(
-            ClusterConfig config, BootstrapPlan plan, String virtualCluster, int table) {
-        Span span = place(config, virtualCluster, table).span();
-        return plan.seeds().stream()
-                .map(RangeSeed::descriptor)
-                .filter(range -> range.span().overlaps(span))
-                .toList();
+    static Span tableSpan(ClusterConfig config, String virtualCluster, int table) {
+        return place(config, virtualCluster, table).span();
     }
 
     static ClusterVersion initialVersion(ClusterConfig config, String virtualCluster) {

@@ -9,6 +9,7 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.Invariant;
+import io.biplane.base.key.Span;
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.DeviceSpec;
 import io.biplane.kernel.sim.Host;
@@ -18,7 +19,6 @@ import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
-import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.kvserver.invariant.RunningClocks;
 import io.biplane.kvserver.invariant.SimulationInvariants;
 import io.biplane.kvserver.liveness.Membership;
@@ -34,11 +34,13 @@ import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.invariant.VersionOrder;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A cluster in a simulation: machines n1 to nN, the processes on them, and the operator's hands and
@@ -214,8 +216,8 @@ public final class SimCluster {
                 return false;
             }
         }
-        for (RangeSeed seed : plan.seeds()) {
-            Optional<NodeId> holder = observer.leaseholder(seed.descriptor().id());
+        for (RangeDescriptor range : ranges()) {
+            Optional<NodeId> holder = observer.leaseholder(range.id());
             if (holder.isEmpty()
                     || nodeOf(holder.get()).filter(SimNode::hasEndedItself).isPresent()) {
                 return false;
@@ -348,13 +350,21 @@ public final class SimCluster {
 
     /** All ranges as they are now, in key order. */
     public List<RangeDescriptor> ranges() {
-        return plan.seeds().stream().map(seed -> now(seed.descriptor())).toList();
+        Stream<RangeDescriptor> planned = plan.seeds().stream().map(seed -> now(seed.descriptor()));
+        List<RangeDescriptor> splitOff = invariants.rightHalves();
+        return splitOff.isEmpty()
+                ? planned.toList()
+                : Stream.concat(planned, splitOff.stream())
+                        .sorted(Comparator.comparing(range -> range.span().start()))
+                        .toList();
     }
 
-    /**
-     * Ranges do not split or merge yet, so those of the plan are all there are; who has them
-     * changes.
-     */
+    /** The ranges that overlap a span, as they are now, in key order. */
+    public List<RangeDescriptor> ranges(Span span) {
+        return ranges().stream().filter(range -> range.span().overlaps(span)).toList();
+    }
+
+    /** A range keeps its id and its start key when it is split. */
     private RangeDescriptor now(RangeDescriptor planned) {
         return invariants.changedDescriptor(planned.id()).orElse(planned);
     }
@@ -440,9 +450,17 @@ public final class SimCluster {
      * @param table its number among the tables of that virtual cluster, from 0
      */
     public List<RangeDescriptor> tableRanges(String virtualCluster, int table) {
-        return BootstrapLayout.tableRanges(config, plan, virtualCluster, table).stream()
-                .map(this::now)
-                .toList();
+        return ranges(tableSpan(virtualCluster, table));
+    }
+
+    /** The keys of such a table. */
+    public Span tableSpan(String virtualCluster, int table) {
+        return BootstrapLayout.tableSpan(config, virtualCluster, table);
+    }
+
+    /** The tables that the virtual clusters have now, whoever has created them. */
+    public StoredTables storedTables() {
+        return new StoredTables(this);
     }
 
     /** The range of that number, as it is now. */

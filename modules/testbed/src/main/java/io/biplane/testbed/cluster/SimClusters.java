@@ -225,4 +225,22 @@ public final class SimClusters {
                 && cluster.nodeOf(wanted).filter(SimNode::isRunning).isPresent()
                 && !cluster.leaseholder(seed.descriptor().id()).equals(Optional.of(wanted));
     }
+
+    /**
+     * How many ranges a table has now; 0 if there is no such table.
+     *
+     * @param virtualCluster {@code main}, or {@code east.main} where there are several clusters
+     */
+    public int rangeCount(String virtualCluster, String table) {
+        String name = virtualCluster.substring(virtualCluster.indexOf('.') + 1);
+        return all().stream()
+                .filter(cluster -> cluster.fullName(name).equals(virtualCluster))
+                .flatMap(cluster -> cluster
+                        .storedTables()
+                        .named(name, table)
+                        .map(found -> cluster.ranges(found.span()).size())
+                        .stream())
+                .findFirst()
+                .orElse(0);
+    }
 }

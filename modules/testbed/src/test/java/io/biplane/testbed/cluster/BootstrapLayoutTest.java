@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Int8Keys;
+import io.biplane.base.key.Span;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
@@ -45,14 +46,13 @@ class BootstrapLayoutTest {
                                     .contains(seed.descriptor().span()))
                     .isTrue();
         }
-        assertThat(BootstrapLayout.tableRanges(CONFIG, plan, "main", 0)).hasSize(20);
+        assertThat(tableRanges(CONFIG, plan, "main", 0)).hasSize(20);
     }
 
     @Test
     void when_nothingIsVirtualized_then_theSameTableLiesInTheSystemVirtualCluster() {
         ClusterConfig plain = CONFIG.unvirtualized();
-        List<RangeDescriptor> ranges =
-                BootstrapLayout.tableRanges(plain, BootstrapLayout.plan(plain), "main", 0);
+        List<RangeDescriptor> ranges = tableRanges(plain, BootstrapLayout.plan(plain), "main", 0);
         assertThat(ranges).hasSize(20);
         assertThat(ranges.get(0).span().start()).isEqualTo(TenantKeys.table(TenantId.SYSTEM, 104));
     }
@@ -61,7 +61,15 @@ class BootstrapLayoutTest {
     void when_replicasAreSpread_then_systemRangesHaveFiveAndTablesThree() {
         BootstrapPlan plan = BootstrapLayout.plan(CONFIG);
         assertThat(plan.seeds().get(0).descriptor().replicas()).hasSize(5);
-        assertThat(BootstrapLayout.tableRanges(CONFIG, plan, "main", 0).get(0).replicas())
-                .hasSize(3);
+        assertThat(tableRanges(CONFIG, plan, "main", 0).get(0).replicas()).hasSize(3);
+    }
+
+    private static List<RangeDescriptor> tableRanges(
+            ClusterConfig config, BootstrapPlan plan, String virtualCluster, int table) {
+        Span span = BootstrapLayout.tableSpan(config, virtualCluster, table);
+        return plan.seeds().stream()
+                .map(RangeSeed::descriptor)
+                .filter(range -> range.span().overlaps(span))
+                .toList();
     }
 }

@@ -37,6 +37,7 @@ record Known(
         List<LoadSpec> loads,
         List<String> stepIds,
         List<String> verbs,
+        RangeCounts rangeCounts,
         ReadContext context) {
     static final String SYSTEM = "system";
 
@@ -44,7 +45,7 @@ record Known(
     private static final Pattern RANGE_NUMBER = Pattern.compile("r([1-9][0-9]{0,8})");
 
     Known withLoads(List<LoadSpec> bound) {
-        return new Known(clusters, loadNames, bound, stepIds, verbs, context);
+        return new Known(clusters, loadNames, bound, stepIds, verbs, rangeCounts, context);
     }
 
     /** Reports a name that refers to nothing. */
@@ -362,17 +363,23 @@ record Known(
                     "move their lease with transfer_lease");
             return;
         }
+        if (!loadNames.contains(table.table())) {
+            checkLoad(table.table(), pin.position());
+            return;
+        }
         String prefix = clusters.areSeveral() ? cluster.name() + "." : "";
-        range(
-                new RangeRef.OfTable(
-                        prefix + table.virtualCluster(),
-                        table.table(),
-                        table.index(),
-                        table.isNumbered()),
-                pin.position());
+        // Pins apply to the initial layout.
+        new Known(clusters, loadNames, loads, stepIds, verbs, RangeCounts.NONE, context)
+                .range(
+                        new RangeRef.OfTable(
+                                prefix + table.virtualCluster(),
+                                table.table(),
+                                table.index(),
+                                table.isNumbered()),
+                        pin.position());
     }
 
-    /** Ranges do not split, so a table with a new id lies behind all that were there. */
+    /** A table with a new id lies in the last range of those that were there. */
     private RangeRef.OfTable replaced(
             RangeRef.OfTable table, int index, int ranges, SourcePosition position) {
         List<LoadSpec> beside = loads.stream()
@@ -391,9 +398,46 @@ record Known(
         return new RangeRef.OfTable(table.virtualCluster(), table.table(), index);
     }
 
+    /** A workload of the user's may create any table. */
+    private int rangesMax(RangeRef.OfTable table) {
+        boolean mayBeOwn = !loadNames.contains(table.table())
+                && loads.stream()
+                        .anyMatch(load -> load.workload().isOwn()
+                                && load.virtualCluster().equals(table.virtualCluster()));
+        return mayBeOwn ? Integer.MAX_VALUE : rangeCounts.of(table.virtualCluster(), table.table());
+    }
+
+    /** A table that a step splits. */
+    RangeRef.OfTable splitTable(RangeRef.OfTable written, SourcePosition position) {
+        RangeRef.OfTable table = new RangeRef.OfTable(
+                virtualCluster(written.virtualCluster(), position), written.table(), 1);
+        checkTable(table, false, position);
+        loads.stream()
+                .filter(load -> load.name().equals(table.table()))
+                .map(LoadSpec::workload)
+                .filter(workload -> !(workload instanceof WorkloadSpec.Kv) && !workload.isOwn())
+                .forEach(
+                        workload -> context.note(
+                                position,
+                                "transactions of load '" + table.table()
+                                        + "' that cross a new range border fail with 0A000; a kv load has none"));
+        return table;
+    }
+
     /** The range that is meant. */
     private RangeRef.OfTable checkTable(
             RangeRef.OfTable table, boolean isNumbered, SourcePosition position) {
+        int highest = rangesMax(table);
+        if (highest > 0 && !loadNames.contains(table.table())) {
+            if (table.index() > highest) {
+                report(
+                        position,
+                        "table '" + table.table() + "' has no range " + table.index(),
+                        "the highest number is " + highest);
+            }
+            return new RangeRef.OfTable(
+                    table.virtualCluster(), table.table(), table.index(), isNumbered);
+        }
         Optional<LoadSpec> load = checkLoad(table.table(), position);
         if (load.isEmpty() || !clusters.areSound()) {
             return table;
@@ -413,6 +457,9 @@ record Known(
                         .flatMap(spec -> spec.virtualCluster(found.name())))
                 .map(VirtualClusterSpec::ranges)
                 .orElse(1);
+        if (table.index() > ranges && table.index() <= highest) {
+            return table;
+        }
         if (table.index() > ranges) {
             report(
                     position,
@@ -425,6 +472,9 @@ record Known(
         WorkloadSpec workload = load.get().workload();
         if (workload instanceof WorkloadSpec.Records records && records.schemaChangePercent() > 0) {
             return replaced(table, isNumbered ? table.index() : ranges, ranges, position);
+        }
+        if (!isNumbered && highest > ranges) {
+            return new RangeRef.OfTable(table.virtualCluster(), table.table(), 1, false);
         }
         if (workload.isOwn() || Int8Keys.anyIn(workload.primaryKeys(), table.index(), ranges)) {
             return table;

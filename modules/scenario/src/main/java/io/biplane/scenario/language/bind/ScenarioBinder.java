@@ -55,6 +55,9 @@ public final class ScenarioBinder {
     private final Identity identity;
     private final List<TimelineStep> beside;
 
+    /** Of the run that steps are typed into. */
+    private final RangeCounts present;
+
     /** Whether the steps come one by one while a run goes on, so that more may follow. */
     private final boolean isTyped;
 
@@ -70,16 +73,25 @@ public final class ScenarioBinder {
 
     /** A binding that leaves its problems in {@code context}, whose seed is the identity's. */
     public ScenarioBinder(Identity identity, ReadContext context) {
-        this(identity, context, List.of(), false);
+        this(identity, context, List.of(), RangeCounts.NONE, false);
     }
 
     /** The same of the steps typed so far into a run that has others {@code beside} them. */
-    public ScenarioBinder(Identity identity, ReadContext context, List<TimelineStep> beside) {
-        this(identity, context, beside, true);
+    public ScenarioBinder(
+            Identity identity,
+            ReadContext context,
+            List<TimelineStep> beside,
+            RangeCounts present) {
+        this(identity, context, beside, present, true);
     }
 
     private ScenarioBinder(
-            Identity identity, ReadContext context, List<TimelineStep> beside, boolean isTyped) {
+            Identity identity,
+            ReadContext context,
+            List<TimelineStep> beside,
+            RangeCounts present,
+            boolean isTyped) {
+        this.present = present;
         this.isTyped = isTyped;
         this.beside = List.copyOf(beside);
         this.identity = identity;
@@ -109,14 +121,19 @@ public final class ScenarioBinder {
                 .flatMap(entry -> clusterBinder.bind(entry, ClusterNames.of(entry, tree)).stream())
                 .toList();
         long horizonNanos = horizonNanos(fields);
+        List<String> loadNames =
+                tree.at(ScenarioKeys.LOAD.name()).map(Tree::keys).orElse(List.of());
+        RangeCounts toCome = new TimelineTables(steps(tree), loadNames);
         Known known = new Known(
                 new Clusters(names(clusterFields, tree), clusters, context),
-                tree.at(ScenarioKeys.LOAD.name()).map(Tree::keys).orElse(List.of()),
+                loadNames,
                 List.of(),
                 stepIds(tree),
                 steps(tree).stream()
                         .flatMap(step -> StepIds.verb(step).stream())
                         .toList(),
+                (virtualCluster, table) -> Math.max(
+                        present.of(virtualCluster, table), toCome.of(virtualCluster, table)),
                 context);
         LoadBinder loadBinder = new LoadBinder(known, horizonNanos);
         List<LoadSpec> loads = fields.optional(ScenarioKeys.LOAD).orElse(List.of()).stream()

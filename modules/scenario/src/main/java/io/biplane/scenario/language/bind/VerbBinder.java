@@ -92,6 +92,7 @@ final class VerbBinder {
         add(VerbKeys.STOP, fields -> new ProcessVerb.Stop(nodes(fields)));
         add(VerbKeys.SET_SETTING, this::setSetting);
         add(VerbKeys.SQL, this::sql);
+        add(VerbKeys.SPLIT, this::split);
         add(VerbKeys.TRANSFER_LEASE, fields -> {
             RangeRef range = range(fields);
             return new AdminVerb.TransferLease(range, node(fields, range));
@@ -100,6 +101,13 @@ final class VerbBinder {
             RangeRef range = range(fields);
             return new AdminVerb.TransferLeadership(range, node(fields, range));
         });
+    }
+
+    private Verb split(Fields fields) {
+        RangeRef.OfTable table =
+                known.splitTable(fields.value(VerbKeys.TABLE), fields.position(VerbKeys.TABLE));
+        return new AdminVerb.Split(
+                table.virtualCluster(), table.table(), fields.optional(VerbKeys.SPLIT_KEY));
     }
 
     private Verb sql(Fields fields) {

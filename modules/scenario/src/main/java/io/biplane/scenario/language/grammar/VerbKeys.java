@@ -348,6 +348,20 @@ public final class VerbKeys {
             RANGE,
             TO_NODE);
 
+    public static final SchemaKey<RangeRef.OfTable> TABLE = required(
+            "table",
+            new Drawable<>(TargetText.TABLE),
+            "Table of a load, or one that SQL has created.");
+    public static final SchemaKey<String> SPLIT_KEY = optional(
+            "key",
+            new Drawable<>(Names.TEXT),
+            "Value of the first key column at which the new range starts. Without it, a random integer among the load's keys.");
+    public static final VerbShape SPLIT = VerbShape.withShorthand(
+            AdminVerb.Split.FACTS,
+            "Splits a range of a table (ALTER TABLE … SPLIT AT). If a fault makes the statement fail, it is sent again.",
+            TABLE,
+            SPLIT_KEY);
+
     public static final SchemaKey<String> LOAD =
             required("load", Names.NAME_TYPE, "Load whose clients it is about.");
     public static final VerbShape PAUSE_CLIENTS = VerbShape.withShorthand(
@@ -404,6 +418,7 @@ public final class VerbKeys {
             SQL,
             TRANSFER_LEASE,
             TRANSFER_LEADERSHIP,
+            SPLIT,
             MARK);
 
     /** Faults and what ends them, in the order of the reference. */

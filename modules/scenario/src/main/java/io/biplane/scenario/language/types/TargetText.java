@@ -19,8 +19,11 @@ public final class TargetText {
     /** Of a range or a client; fits an {@code int}. */
     private static final String NUMBER = "[1-9][0-9]{0,8}";
 
+    /** A load's name, or a name that SQL takes without quotes. It has one group, like a name. */
+    private static final String TABLE_NAME = "[a-z]([a-z0-9_-]*[a-z0-9_])?";
+
     static final String RANGE_PATTERN = Names.IN_CLUSTER + "system\\.(meta|liveness)|"
-            + Names.IN_CLUSTER + Names.NAME + "\\." + Names.NAME + "(/" + NUMBER + ")?|r" + NUMBER;
+            + Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_NAME + "(/" + NUMBER + ")?|r" + NUMBER;
 
     private static final Map<String, Target.RangeRole> RANGE_ROLES =
             Names.wordsOf(Target.RangeRole.values());
@@ -38,7 +41,7 @@ public final class TargetText {
 
     private static final Pattern CALL = Pattern.compile("([a-z_]+)\\((.*)\\)");
     private static final Pattern TABLE_RANGE = Pattern.compile(
-            "(" + Names.IN_CLUSTER + Names.NAME + ")\\.(" + Names.NAME + ")(?:/([1-9][0-9]*))?");
+            "(" + Names.IN_CLUSTER + Names.NAME + ")\\.(" + TABLE_NAME + ")(?:/([1-9][0-9]*))?");
     private static final Pattern CLIENT = Pattern.compile("(" + Names.NAME + ")-(" + NUMBER + ")");
 
     /** A range. */
@@ -48,6 +51,21 @@ public final class TargetText {
             "main.kv/3",
             RANGE_PATTERN,
             (text, position) -> range(text));
+
+    private static final String TABLE_PATTERN = Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_NAME;
+
+    /** A whole table. */
+    public static final ScalarType<RangeRef.OfTable> TABLE = ScalarType.text(
+            "table", "a table such as main.kv", "main.kv", TABLE_PATTERN, (text, position) -> {
+                if (!text.matches(TABLE_PATTERN)) {
+                    throw BadValue.shape(
+                            "'" + text + "' is no table",
+                            "<virtual cluster>.<table> as in main.kv");
+                }
+                int dot = text.lastIndexOf('.');
+                return new RangeRef.OfTable(
+                        text.substring(0, dot), text.substring(dot + 1), 1, false);
+            });
 
     private static final String PINNED_PATTERN =
             "system\\.(meta|liveness)|" + Names.NAME + "\\." + Names.NAME + "(/" + NUMBER + ")?";

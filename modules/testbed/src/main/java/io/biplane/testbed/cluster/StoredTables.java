@@ -1,0 +1,89 @@
+package io.biplane.testbed.cluster;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.sql.catalog.CatalogKeys;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.DescriptorCodec;
+import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.types.KeyEncoding;
+import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.record.TenantRecord;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds tables by reading the catalogs from the stores of running nodes, which changes nothing in a
+ * run. A catalog without a running replica counts as empty.
+ */
+@NullMarked
+public final class StoredTables {
+    /**
+     * A table and its place.
+     *
+     * @param virtualCluster {@code system} for all tables of a cluster that is not virtualized
+     */
+    public record Table(String virtualCluster, QualifiedName name, Span span) {}
+
+    private final SimCluster cluster;
+
+    StoredTables(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** The table of that name in {@code defaultdb}, or else the oldest one in another database. */
+    public Optional<Table> named(String virtualCluster, String name) {
+        String owner = cluster.config().virtualized() ? virtualCluster : TenantRecord.SYSTEM.name();
+        return tenants()
+                .filter(tenant -> tenant.name().equals(owner))
+                .flatMap(this::tablesOf)
+                .filter(table -> table.name().table().equals(name))
+                .min(Comparator.comparing(table ->
+                        !table.name().database().equals(DatabaseDescriptor.DEFAULT.name())));
+    }
+
+    /** The table that holds a key. */
+    public Optional<Table> at(Key key) {
+        return tenants()
+                .filter(tenant -> TenantKeys.tables(tenant.id()).contains(key))
+                .flatMap(this::tablesOf)
+                .filter(table -> table.span().contains(key))
+                .findFirst();
+    }
+
+    private Stream<TenantRecord> tenants() {
+        return rows(SystemTables.tenants()).entrySet().stream()
+                .map(row ->
+                        TenantRecord.decode(SystemTables.tenantOf(row.getKey()), row.getValue()))
+                .filter(tenant -> tenant.dataState() != DataState.DROPPING);
+    }
+
+    private Stream<Table> tablesOf(TenantRecord tenant) {
+        Key prefix = TenantKeys.prefix(tenant.id());
+        CatalogSnapshot catalog = DescriptorCodec.catalog(
+                List.copyOf(rows(CatalogKeys.descriptors(prefix)).values()));
+        return catalog.tables().stream()
+                .map(table -> new Table(
+                        tenant.name(),
+                        catalog.qualifiedName(table),
+                        KeyEncoding.tableSpan(prefix, table.id())));
+    }
+
+    /** @param span lies in one range, as system tables and catalogs do */
+    private SortedMap<Key, byte[]> rows(Span span) {
+        return cluster.invariants()
+                .contents()
+                .values(cluster.ranges(span).get(0), span)
+                .orElse(Collections.emptySortedMap());
+    }
+}
