@@ -20,8 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The walkthroughs of {@code docs/demo.md}, command by command, with psql where it is installed;
- * the first with a client of our own elsewhere and in nightly builds, which knows no passwords.
+ * The walkthroughs of {@code docs/demo.md} and {@code docs/ranges.md}, command by command, with
+ * psql where it is installed; the first with a client of our own elsewhere and in nightly builds,
+ * which knows no passwords.
  */
 @Timeout(600)
 class DemoWalkTest {
@@ -34,10 +35,10 @@ class DemoWalkTest {
     /** A command and the lines that have to appear after it, in order. */
     private record Step(String command, List<String> expected) {}
 
-    private static List<Step> steps(String walk) throws IOException {
+    private static List<Step> steps(String file, String walk) throws IOException {
         List<Step> steps = new ArrayList<>();
         boolean isConsole = false;
-        String page = Files.readString(Path.of("../../docs/demo.md"));
+        String page = Files.readString(Path.of("../../docs", file));
         String section = page.split("## Walkthrough: " + walk)[1].split("\n## ")[0];
         for (String line : section.lines().toList()) {
             if (line.startsWith("```")) {
@@ -54,27 +55,34 @@ class DemoWalkTest {
     @Test
     @Tag("slow")
     void when_somebodyFollowsTheWalk_then_everythingIsAsThePageSays() throws Exception {
-        follow("faults and time", isInstalled("psql"));
+        follow("demo.md", "faults and time", isInstalled("psql"));
     }
 
     @Test
     @Tag("nightly")
     void when_aClientKnowsNoPasswords_then_everythingIsAsThePageSays() throws Exception {
-        follow("faults and time", false);
+        follow("demo.md", "faults and time", false);
     }
 
     @Test
     @Tag("slow")
     void when_psqlIsInstalled_then_itSeesVirtualClusters() throws Exception {
         assumeTrue(isInstalled("psql"));
-        follow("virtual clusters", true);
+        follow("demo.md", "virtual clusters", true);
     }
 
-    private void follow(String walk, boolean withPsql) throws Exception {
+    @Test
+    @Tag("slow")
+    void when_psqlIsInstalled_then_itSplitsATableAndSeesItsRanges() throws Exception {
+        assumeTrue(isInstalled("psql"));
+        follow("ranges.md", "ranges", true);
+    }
+
+    private void follow(String file, String walk, boolean withPsql) throws Exception {
         Map<String, String> variables = new TreeMap<>(Map.of("$HOME", folder.toString()));
         int commands = 0;
         try (LiveCommand demo = new LiveCommand(folder, withPsql)) {
-            for (Step step : steps(walk)) {
+            for (Step step : steps(file, walk)) {
                 Matcher variable = VARIABLE.matcher(step.command().substring(2));
                 Matcher psql = PSQL.matcher(step.command());
                 if (step.command().startsWith("biplane> ")) {
@@ -92,7 +100,7 @@ class DemoWalkTest {
                 commands++;
             }
         }
-        assertThat(commands).isGreaterThan(20);
+        assertThat(commands).isGreaterThan(file.equals("demo.md") ? 20 : 12);
     }
 
     private static String expanded(String text, Map<String, String> variables) {
