@@ -13,62 +13,67 @@ public enum BuggifyPoint {
     LOG_CUT_EARLY(
             "log.cut_early",
             0.5,
-            "a Raft log is cut after 20 entries, and keeps none for who might lead next"),
+            "a Raft log is truncated after 20 entries, and keeps none for a possible next leader"),
     RAFT_SMALL_MESSAGES(
             "raft.small_messages",
             0.5,
-            "a replica, from its start on, sends and applies one entry at a time"),
-    RAFT_CAMPAIGN("raft.campaign", 0.02, "a follower stands for election though it has a leader"),
-    RAFT_STAYS_AWAKE("raft.stays_awake", 0.5, "an idle range does not fall quiet"),
+            "a replica sends and applies one entry at a time, for its whole lifetime"),
+    RAFT_CAMPAIGN("raft.campaign", 0.02, "a follower starts an election although it has a leader"),
+    RAFT_STAYS_AWAKE("raft.stays_awake", 0.5, "an idle range does not quiesce"),
     PROPOSAL_TWICE("proposal.twice", 0.25, "a command is proposed twice"),
-    PROPOSAL_OVERTAKEN("proposal.overtaken", 0.05, "a command is proposed behind the next one"),
+    PROPOSAL_OVERTAKEN("proposal.overtaken", 0.05, "a command is proposed after the next one"),
 
     // Leases and liveness
-    LEASE_MOVES("lease.moves", 0.05, "a holder hands its lease to another replica unasked"),
+    LEASE_MOVES(
+            "lease.moves",
+            0.05,
+            "a leaseholder transfers its lease to another replica without a request"),
     LEASE_TRANSFER_FAILS(
             "lease.transfer_fails",
             0.2,
-            "a holder gives its lease up, and the transfer's proposal is dropped"),
-    LEASE_RENEWED_LATE(
-            "lease.renewed_late", 0.9, "a holder that might renew its lease waits a little longer"),
-    LIVENESS_BEAT_SKIPPED("liveness.beat_skipped", 0.03, "a node leaves one heartbeat out"),
+            "a leaseholder gives up its lease, and the transfer's proposal is dropped"),
+    LEASE_RENEWED_LATE("lease.renewed_late", 0.9, "a leaseholder delays the renewal of its lease"),
+    LIVENESS_BEAT_SKIPPED("liveness.beat_skipped", 0.03, "a node skips one heartbeat"),
     SUPPORT_ASKED_LATE(
-            "support.asked_late", 0.05, "a store asks its peers for support a second later"),
+            "support.asked_late", 0.05, "a store asks its peers for support one second late"),
     SUPPORT_WITHDRAWN_AT_ONCE(
             "support.withdrawn_at_once",
             0.5,
-            "a store withdraws its support in the moment in which it ends"),
-    GOSSIP_SKIPPED("gossip.skipped", 0.5, "a node leaves a round of gossip out"),
+            "a store withdraws its support as soon as that expires"),
+    GOSSIP_SKIPPED("gossip.skipped", 0.5, "a node skips a round of gossip"),
 
     // Persistence and snapshots
     JOURNAL_SNAPSHOT_EARLY(
             "journal.snapshot_early",
             0.5,
-            "a log's journal, from its start on, has a snapshot every 5 events, and deletes them"),
+            "a log's journal takes a snapshot every 5 events and deletes those events,"
+                    + " for its whole lifetime"),
     JOURNAL_SYNCS_ALONE(
-            "journal.syncs_alone", 0.25, "of the writes that wait for a sync, one gets it"),
+            "journal.syncs_alone", 0.25, "a sync covers only one of the writes that wait for it"),
     RECORDS_REWRITTEN_EARLY(
             "records.rewritten_early",
             0.25,
-            "the file of a node's records is written anew, however short it is"),
+            "the file of a node's records is rewritten, however short it is"),
     SNAPSHOT_SMALL_PARTS("snapshot.small_parts", 0.5, "a Raft snapshot is sent in parts of 1 KiB"),
-    SNAPSHOT_REFUSED("snapshot.refused", 0.2, "a node refuses a snapshot that is offered"),
+    SNAPSHOT_REFUSED("snapshot.refused", 0.2, "a node refuses an offered snapshot"),
 
     // Requests and routing
     REQUEST_READS_DISK(
-            "request.reads_disk", 0.05, "what a batch has read has to come from the disk"),
+            "request.reads_disk", 0.05, "a batch's reads miss the cache and go to the disk"),
     REQUEST_OUTCOME_UNKNOWN(
             "request.outcome_unknown",
             0.02,
-            "a leaseholder cannot tell what became of a write; its sender asks again"),
+            "a leaseholder loses track of a write's outcome, and the sender retries"),
     ROUTING_RANGE_FORGOTTEN(
-            "routing.range_forgotten", 0.05, "a client looks a range up that it knows"),
+            "routing.range_forgotten", 0.05, "a client looks up a range that it has cached"),
     ROUTING_HOLDER_FORGOTTEN(
-            "routing.holder_forgotten", 0.1, "a client asks the nearest replica, not the holder"),
+            "routing.holder_forgotten",
+            0.1,
+            "a client asks the nearest replica instead of the leaseholder"),
 
     // SQL
-    SQL_PLAN_FORGOTTEN("sql.plan_forgotten", 0.1, "a statement is planned anew"),
-    SQL_CATALOG_FORGOTTEN("sql.catalog_forgotten", 0.02, "a server reads its catalog anew");
+    SQL_PLAN_FORGOTTEN("sql.plan_forgotten", 0.1, "a statement is planned again"),
+    SQL_CATALOG_FORGOTTEN("sql.catalog_forgotten", 0.02, "a server reloads its catalog");
 
     private final String word;
     private final double chance;

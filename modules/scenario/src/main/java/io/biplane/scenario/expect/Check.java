@@ -61,44 +61,53 @@ public record Check(
     public enum Kind {
         RAFT_SAFETY(
                 false,
-                "Raft invariants after every event: one leader a term, logs agree, committed "
-                        + "entries stay; at the end replicas that have applied the same entries hold the same rows, and with all healed none stands still; one that still catches up is not compared"),
+                "Raft invariants after every event: one leader per term, matching logs, and"
+                        + " no loss of committed entries. At the end, replicas that have applied the"
+                        + " same entries have the same rows, and none is stuck once all faults are"
+                        + " healed. A replica that is still catching up is not compared"),
         SINGLE_LEASEHOLDER(
                 false,
-                "no two nodes hold a valid lease of one range at the same time, while clocks keep max_offset; with max_offset_check: false also beyond it"),
+                "no two nodes hold a valid lease of one range at the same time while clocks"
+                        + " stay within max_offset; with max_offset_check: false, also beyond it"),
         TENANT_ISOLATION(
                 false,
-                "no request of a virtual cluster reaches a key outside its own keyspace, and no client another virtual cluster than it names"),
+                "no request of a virtual cluster reaches a key outside its keyspace, and no"
+                        + " client reaches a virtual cluster other than the one it names"),
         CLUSTER_ISOLATION(
                 false,
-                "nothing of one cluster reaches another's actors but through its services sql and "
-                        + "replication; checked in every run with several clusters"),
+                "a cluster reaches another cluster's actors only through its sql and"
+                        + " replication services; checked in every run with several clusters"),
         VERSION_ORDER(
                 false,
-                "no virtual cluster is ahead of the system's version, the skew of those that are served stays within "
-                        + "one major version, and no form of a range's records or of a row of sql_instances, kind of lease or message of store liveness comes before its version is active, and no node stores a version that a member's binary lacks"),
+                "no virtual cluster is ahead of the system's version, and served ones lag by"
+                        + " at most one major version. No record format (ranges, sql_instances), kind"
+                        + " of lease or store liveness message is used before its version is active. No"
+                        + " node stores a version that a member's binary lacks"),
         EFFECTIVE_SETTINGS(
                 false,
-                "every SQL server works by the rows of settings that it has read: overrides for its virtual "
-                        + "cluster, for all, its own values, defaults; and when all is healed at the end, each has heard of every change"),
+                "every SQL server applies the settings that it has read, in this order:"
+                        + " overrides for its virtual cluster, overrides for all, its own values,"
+                        + " defaults. Once all faults are healed at the end, each server has received"
+                        + " every change"),
         NO_LOST_WRITES(true, "every acknowledged write of the load is read back at the end"),
         LINEARIZABLE(
                 true,
                 "the load's history is linearizable, key by key (workload kv) or list by list (workload append)"),
-        SERIALIZABLE(
-                true, "the load's transactions could have run one after another (workload append)"),
+        SERIALIZABLE(true, "the load's transactions are serializable (workload append)"),
         SPAN_COUNTS(
                 true,
-                "every count of all rows sees no fewer than were certainly there, and no more than may have"
-                        + " been (workload kv with span_percent)"),
+                "every count of all rows is at least the number certainly written and at most"
+                        + " the number possibly written (workload kv with span_percent)"),
         BANK_TOTAL(true, "every audit of the load sees the same total (workload bank)"),
         ROWS_CONSISTENT(
                 true,
-                "each row of the load is as its last change left it, scans show the rows of their span and no others,"
-                        + " and the secondary index agrees with the table (workload records)"),
+                "each row of the load has the value of its last change, scans return exactly"
+                        + " the rows of their span, and the secondary index agrees with the table"
+                        + " (workload records)"),
         OWN(
                 true,
-                "what a class of your own finds in the load's history; its name stands for the word");
+                "your own checker of the load's history; write its class name in place of the"
+                        + " check's name");
 
         private final boolean needsLoad;
         private final String summary;

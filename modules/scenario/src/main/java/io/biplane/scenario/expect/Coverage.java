@@ -21,20 +21,20 @@ public record Coverage(
      * other.
      */
     public enum Word {
-        LEASE_TRANSFERRED("lease.transferred", "a lease was handed over"),
+        LEASE_TRANSFERRED("lease.transferred", "a lease was transferred"),
         LEASE_ACQUIRED(
                 "lease.acquired",
-                "a node got a lease, be it by a hand-over, or changed the kind of its own"),
-        LEASE_EXPIRED("lease.expired", "a node took the lease of another, which had run out"),
+                "a node acquired a lease, also by a transfer, or changed the kind of its lease"),
+        LEASE_EXPIRED("lease.expired", "a node took over another node's expired lease"),
         LEADER_CHANGED("raft.leader", "a Raft group got a new leader"),
-        LEADER_STEPPED_DOWN("raft.stepdown", "a Raft leader gave up"),
+        LEADER_STEPPED_DOWN("raft.stepdown", "a Raft leader stepped down"),
         SNAPSHOT_SENT(
                 "range.snapshot",
                 "a leader began to send a snapshot; event(range.snapshot_delivered) says that one arrived"),
         REPLICAS_CHANGED("range.replicas", "a range's set of replicas changed"),
         GARBAGE_COLLECTED(
                 "range.garbage_collected",
-                "a range was swept of what is older than timings.gc_ttl, if it had any"),
+                "garbage collection ran on a range, for versions older than timings.gc_ttl"),
         HEARTBEAT_FAILED("liveness.heartbeat_failed", "a node could not renew its liveness"),
         EPOCH_BUMPED("liveness.epoch_bumped", "a node's liveness epoch was raised by another"),
         CLOCK_JUMPED_BACK(
@@ -44,10 +44,10 @@ public record Coverage(
                 "kv.uncertain",
                 "a read met a later value that may have been written before it began"),
         CLOCK_REFUSED("clock.refused", "a timestamp was too far ahead of a node's clock"),
-        CLOCK_STOPPED("clock.ended_process", "a node ended itself over its clock"),
-        DISK_STOPPED("disk.ended_process", "a node ended itself over its disk"),
+        CLOCK_STOPPED("clock.ended_process", "a node shut itself down because of its clock"),
+        DISK_STOPPED("disk.ended_process", "a node shut itself down because of its disk"),
         NODE_JOINED("node.joined", "a new node joined the cluster"),
-        SESSION_MOVED("session.moved", "a client's session was re-made on another node"),
+        SESSION_MOVED("session.moved", "a client reconnected to another node"),
         SESSION_CLOSED(
                 "session.closed", "a server closed a SQL session; one that dies closes none"),
         TENANT_CRASHED("tenant.crashed", "the SQL server of a virtual cluster failed"),
@@ -56,12 +56,12 @@ public record Coverage(
         VERSION_FINALIZED("version.finalized", "a version was finalized"),
         VERSION_REFUSED("version.refused", "a finalization or a binary was refused"),
         SETTING_CHANGED("setting.changed", "a cluster setting changed"),
-        REDIRECTED("kv.redirect", "a request was sent on to the leaseholder"),
-        PROXIED("kv.proxy", "a request went past a cut link by way of another replica"),
+        REDIRECTED("kv.redirect", "a request was redirected to the leaseholder"),
+        PROXIED("kv.proxy", "a request was proxied around a cut link through another replica"),
         CACHE_MISSED("kv.cache_miss", "a range, a user or a descriptor was not in its cache"),
-        PLAN_COLD("plan.cold", "a statement had to be planned afresh"),
-        FLOW_REFUSED("flow.refused", "a draining SQL server refused a part of a query"),
-        FLOW_CUT("flow.cut", "a draining SQL server cut a part of a query that ran too long"),
+        PLAN_COLD("plan.cold", "a statement's plan was not cached"),
+        FLOW_REFUSED("flow.refused", "a draining SQL server refused a flow"),
+        FLOW_CUT("flow.cut", "a draining SQL server cancelled a flow that ran too long"),
         FLOW_RERUN("flow.rerun", "a distributed query ran again on its gateway alone");
 
         private final String stateChange;

@@ -9,13 +9,15 @@ import java.util.Locale;
 public enum LoadMetric {
     ERRORS(
             Metric.Unit.COUNT,
-            "operations that ended in an error or unknown (timeout, lost connection)"),
-    REFUSED(Metric.Unit.COUNT, "operations that certainly did not happen (the server said no)"),
+            "operations that failed or have an unknown outcome (timeout, lost connection)"),
+    REFUSED(Metric.Unit.COUNT, "operations that certainly had no effect (the server refused them)"),
     UNKNOWN(Metric.Unit.COUNT, "operations whose outcome the client cannot know"),
     OPERATIONS(Metric.Unit.COUNT, "operations that ended ok"),
     THROUGHPUT(
             Metric.Unit.RATE,
-            "operations per second that ended ok in the window, whenever they were due; of the part of it in which the load runs, if that is a second or more"),
+            "operations per second that ended ok in the window, whenever they were due;"
+                    + " measured over the part of the window in which the load runs, if that is at"
+                    + " least one second"),
     MEAN(Metric.Unit.DURATION, "mean latency"),
     P50(Metric.Unit.DURATION, "median latency"),
     P90(Metric.Unit.DURATION, "90th percentile of latency"),
@@ -27,7 +29,8 @@ public enum LoadMetric {
             Metric.Unit.DURATION,
             "99th percentile of service time, from when the operation was sent"),
     UNAVAILABLE(
-            Metric.Unit.DURATION, "longest stretch in which operations were due and none ended ok"),
+            Metric.Unit.DURATION,
+            "longest interval in which operations were due and none ended ok"),
     AVAILABILITY(Metric.Unit.PERCENT, "share of operations that ended ok");
 
     private final Metric.Unit unit;

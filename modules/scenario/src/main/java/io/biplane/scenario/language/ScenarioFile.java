@@ -173,8 +173,7 @@ public final class ScenarioFile {
                     .filter(place ->
                             readings.stream().allMatch(one -> one.leftOut().contains(place)))
                     .forEach(place -> notes.add(new Note(
-                            place,
-                            "no variant judges this: each leaves out a step that it needs")));
+                            place, "no variant checks this: each omits a step that it needs")));
         }
     }
 

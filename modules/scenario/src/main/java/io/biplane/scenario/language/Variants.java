@@ -75,7 +75,8 @@ final class Variants {
             context.report(
                     compare.get().position(),
                     Problem.Kind.MEANING,
-                    "what is compared moves the mark of 'from', or a step across it: variants have the same draws",
+                    "the compared value moves the mark of 'from', or moves a step across it, but"
+                            + " variants share their random choices",
                     "keep each step on one side of the mark, or run the file for each value with --set");
         }
         return withFileNames(variants);

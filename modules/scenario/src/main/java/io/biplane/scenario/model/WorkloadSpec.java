@@ -181,7 +181,7 @@ public sealed interface WorkloadSpec {
                         + " txn",
                 "txn"),
         /** See {@link Own}; what its operations are called, only the class knows. */
-        OWN("what a class of your own says, in a test (docs/chaos-tests.md)");
+        OWN("your own workload class, in a test (docs/chaos-tests.md)");
 
         private final String summary;
         private final List<String> operations;

@@ -25,20 +25,26 @@ class CommittedReferenceTest {
     @Test
     void when_pointsOfBuggifyChange_then_theirPageChangesWithThem() throws Exception {
         StringBuilder page = new StringBuilder("""
-                # Legal, but rare
+                # Buggify points
 
-                Points of the cluster's code at which a simulation now and then takes a way that any cluster takes sometimes. Every promise holds all the same.
+                A buggify point makes the cluster's code occasionally take a rare but legal path. All guarantees must still hold.
 
                 ```sh
                 ./biplane run scenarios/faults/standard.yaml --seed 7 --set buggify=drawn
                 ./biplane run scenarios/faults/standard.yaml --seed 7 --set buggify=log.cut_early,lease.moves
                 ```
 
-                The key `buggify` of a scenario says which points are active: `none` (the default), `drawn` (a quarter of them, by the seed), `all`, or their names. A [swarm](swarm.md) draws them for half of its seeds, and its summary says in how many runs each was active, and fired; what fires in the set-up, or before the mark of `--from`, does not count there, but for `raft.small_messages` and `journal.snapshot_early`, which last from the start of a replica on.
-                [`biplane shrink`](debugging.md#shrink) leaves out those that a failure does not need.
-                In a swarm each point is active with one seed in eight. [`small-constants`](../scenarios/faults/small-constants.yaml) names those that shrink constants, so that each of its runs cuts logs, compacts and replays journals, and sends a snapshot.
+                The scenario key `buggify` selects the active points: `none` (the default), `drawn` (a quarter of them, chosen by the seed), `all`, or their names.
 
-                An active point fires by its own chance each time the code passes it. Those that can cost a range its lease or its leader rest from a `heal` of everything, or a quiet window, until the next fault. This page is generated (`-Dgolden.rewrite=true`).
+                A [swarm](swarm.md) uses `drawn` for half of its seeds, so each point is active with one seed in eight. Its summary counts the runs in which each point was active
+                and fired. Firings during the set-up or before the mark of `--from` are not counted, except for `raft.small_messages` and `journal.snapshot_early`, which last for
+                a replica's lifetime.
+                [`biplane shrink`](debugging.md#shrink) removes the points that a failure does not need.
+                [`small-constants`](../scenarios/faults/small-constants.yaml) activates the points that shrink constants, so that each of its runs truncates logs, compacts and
+                replays journals, and sends a snapshot.
+
+                An active point fires with its own probability each time the code reaches it. Points that can cost a range its lease or its leader are suspended from a `heal` of
+                all faults, or a quiet window, until the next fault. This page is generated (`-Dgolden.rewrite=true`).
 
                 | point | chance | what happens |
                 | --- | --- | --- |
@@ -49,7 +55,10 @@ class CommittedReferenceTest {
                     "| `%s` | %.0f%% | %s |%n",
                     point.word(),
                     100 * point.chance(),
-                    point.summary() + (point.isDisruptive() ? "; rests when all is healed" : "")));
+                    point.summary()
+                            + (point.isDisruptive()
+                                    ? "; suspended when all faults are healed"
+                                    : "")));
         }
         Golden.check(SampleScenarios.ROOT.resolve("docs/buggify.md"), page.toString());
     }

@@ -58,7 +58,7 @@ final class QuietNotesTest {
 
         assertThat(ScenarioFile.parse("test.yaml", text, Overrides.NONE).notes())
                 .singleElement()
-                .matches(note -> note.text().endsWith("ends behind the horizon") == isCutOff);
+                .matches(note -> note.text().endsWith("ends after the horizon") == isCutOff);
     }
 
     /** A node counts as dead after 5 minutes, unless that is set. */
@@ -97,7 +97,7 @@ final class QuietNotesTest {
                 .allSatisfy(note -> assertThat(note)
                         .contains(
                                 "replaced after " + dead + " (server.time_until_store_dead)",
-                                "let that window end well behind"));
+                                "end that window well after"));
     }
 
     @Test

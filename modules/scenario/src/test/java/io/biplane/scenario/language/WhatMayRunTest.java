@@ -107,7 +107,7 @@ class WhatMayRunTest {
                         timeline,
                         compared + "expect: { during k with faults=pause: { kv.errors: 0 } }"))
                 .hasMessageContaining(
-                        "no variant judges this: with faults=pause its step is left out");
+                        "no variant checks this: with faults=pause its step is left out");
         // Neither another variant nor what else is left out, as by a swarm, makes it a mistake.
         String fitting = compared + "expect: { during k with faults=kill: { kv.errors: 0 } }";
         assertThat(read(timeline, fitting).scenarios(1)).hasSize(2);

@@ -233,7 +233,7 @@ final class WithoutEffectNotesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kill, no variant judges this", "drain,"})
+    @CsvSource({"kill, no variant checks this", "drain,"})
     void so_is_a_bound_that_each_variant_leaves_out(String kept, String note) throws Exception {
         assertNoted("""
                 scenario: s

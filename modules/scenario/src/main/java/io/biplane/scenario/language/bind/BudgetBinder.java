@@ -46,8 +46,8 @@ final class BudgetBinder {
         if (isSafetyOnly && !quiet.isEmpty()) {
             report(
                     fields.position(BudgetKeys.QUIET),
-                    "by the end of a quiet window the cluster has to be well, and 'safety_only'"
-                            + " judges no such thing",
+                    "the cluster must have recovered by the end of a quiet window, and"
+                            + " 'safety_only' does not check that",
                     "leave one of them out");
         }
         return new FaultBudget(
@@ -198,7 +198,7 @@ final class BudgetBinder {
             context.note(
                     step.position(),
                     quiet + ": the step waits until then"
-                            + (isCutOff ? ", and its 'for' ends behind the horizon" : ""));
+                            + (isCutOff ? ", and its 'for' ends after the horizon" : ""));
         }
     }
 

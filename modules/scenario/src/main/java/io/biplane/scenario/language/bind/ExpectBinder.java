@@ -209,7 +209,7 @@ final class ExpectBinder {
                         .note(
                                 position,
                                 "nothing that is expected 'with " + key
-                                        + "…' is judged: none of it is for " + variant.label());
+                                        + "…' is checked: none of it is for " + variant.label());
             }
         });
     }

@@ -146,7 +146,7 @@ record Known(
         if (!hasWall) {
             report(
                     position,
-                    "there is no wall in a cluster that is not virtualized",
+                    "there is no tenant authorization in a cluster that is not virtualized",
                     "leave 'virtualized: false' out");
         }
         return other;

@@ -171,7 +171,7 @@ final class Omission {
                 context.report(
                         bound.position(),
                         Problem.Kind.MEANING,
-                        "no variant judges this: with " + label.get() + " its step is left out",
+                        "no variant checks this: with " + label.get() + " its step is left out",
                         "write 'overall', or name a variant that has the step");
             }
         }

@@ -259,8 +259,8 @@ public final class ScenarioBinder {
                 context.report(
                         fields.position(ScenarioKeys.DECISIONS),
                         Problem.Kind.MEANING,
-                        one + " and " + next + " both give draw " + next.first() + " a value",
-                        "name each draw once");
+                        one + " and " + next + " both override random choice " + next.first(),
+                        "name each random choice once");
             }
         }
         return written;

@@ -78,8 +78,9 @@ final class SettingCheck {
                 .waitsFor(found.get().name())
                 .ifPresent(mechanism -> context.note(
                         position,
-                        "the simulation stores and shows setting '"
-                                + found.get().name() + "', and does not act on it; that waits for "
+                        "setting '"
+                                + found.get().name()
+                                + "' is stored and shown, but has no effect in the simulation; it needs "
                                 + mechanism));
         if (!Known.isSystem(virtualCluster) && found.get().scope() != SettingScope.APPLICATION) {
             context.report(
@@ -286,10 +287,10 @@ final class SettingCheck {
                                     + SettingNames.STORE_DEAD
                                     + "), and its ranges have to have all replicas at "
                                     + DurationText.print(window.untilNanos())
-                                    + ", when the quiet ends: let that window end well behind "
+                                    + ", when the quiet ends: end that window well after "
                                     + DurationText.print(atNanos + deadNanos)
                                     + (deadNanos > SettingDefinition.STORE_DEAD_NANOS_MIN
-                                            ? ", or behind a shorter setting ("
+                                            ? ", or after a shorter setting ("
                                                     + DurationText.print(
                                                             SettingDefinition.STORE_DEAD_NANOS_MIN)
                                                     + " at least)"

@@ -17,35 +17,37 @@ public final class BudgetKeys {
             "recoverable",
             Names.BOOLEAN,
             "false",
-            "Whether a fault that nothing heals (wipe, damage_disk) waits while it would take the "
-                    + "quorum from a range, by where the replicas are then. Copies on nodes that are "
-                    + "down or cut off do not count. It also waits while a range is about to get more replicas. A decommission waits while it could move half of a range's copies to disks that are damaged or lose syncs.");
+            "Whether a permanent fault (wipe, damage_disk) waits while it would cost a"
+                    + " range its quorum, given the current placement. Replicas on nodes that are"
+                    + " down or cut off do not count. The fault also waits while a range is about"
+                    + " to gain replicas. A decommission waits while it could move half of a"
+                    + " range's replicas to disks that are damaged or lose syncs.");
     public static final SchemaKey<Integer> MAX_UNAVAILABLE = optional(
             "max_unavailable",
             Quantities.count("node-count", 1, 300),
-            "Most nodes of a cluster that may be down, paused, cut off or without a disk at a "
-                    + "time; a step that would make it more waits, a restart or upgrade before each node. "
-                    + "One that is still starting counts.");
+            "Maximum number of nodes per cluster that are down, paused, cut off, still"
+                    + " starting or without a disk at the same time. A step that would exceed it"
+                    + " waits; a restart or an upgrade waits before each node.");
     public static final SchemaKey<Boolean> SAFETY_ONLY = defaulted(
             "safety_only",
             Names.BOOLEAN,
             "false",
-            "Whether only 'always' is judged: faults may take all service away. Bounds, 'sometimes' "
-                    + "and what steps demand are left out.");
+            "Whether only 'always' is checked, so that faults may stop all service."
+                    + " Bounds, 'sometimes' and the expectations of steps are skipped.");
     public static final SchemaKey<List<List<Long>>> QUIET = optional(
             "quiet",
             ListShape.of(ListShape.of(Quantities.DURATION, 2), 1),
-            "Windows without faults: [[20s, 40s]]. At the beginning of each everything is healed "
-                    + "and dead or drained nodes are started; the faults and restarts that 'every' has due in it are left out, any other "
-                    + "fault waits. By its end every range needs a leader, a leaseholder and all its "
-                    + "replicas, and every load is served, or the run fails.");
+            "Windows without faults: [[20s, 40s]]. At the start of each, all faults are"
+                    + " healed and dead or drained nodes are started. Faults and restarts that"
+                    + " 'every' schedules in the window are skipped, and other faults wait. By its"
+                    + " end every range must have a leader, a leaseholder and all its replicas, and"
+                    + " every load must be served, or the run fails.");
 
     /** What faults may do. */
     public static final SectionShape BUDGET = SectionShape.of(
             "budget",
-            "What the faults of the timeline may do to the cluster, and when. A step that has to "
-                    + "wait says so, and why; 'heal' without a step ends its wait, and it does not "
-                    + "happen.",
+            "Limits on what the timeline's faults may do, and when. A step that has to"
+                    + " wait reports why. A 'heal' without a step cancels waiting steps.",
             RECOVERABLE,
             MAX_UNAVAILABLE,
             SAFETY_ONLY,

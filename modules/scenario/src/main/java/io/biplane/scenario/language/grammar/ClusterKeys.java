@@ -31,7 +31,7 @@ public final class ClusterKeys {
             "ranges",
             new Drawable<>(Quantities.count("range-count", 1, 100_000)),
             "1",
-            "Ranges into which the table of each load here is split before the scenario begins.");
+            "Number of ranges into which each load's table is split before the scenario begins.");
     public static final SchemaKey<ClusterVersion> VIRTUAL_VERSION = optional(
             "version",
             Names.VERSION,
@@ -51,28 +51,26 @@ public final class ClusterKeys {
             VIRTUAL_SETTINGS);
 
     public static final SchemaKey<String> NODE_REGION =
-            required("region", Names.NAME_TYPE, "Region the node stands in.");
-    public static final SchemaKey<String> NODE_ZONE = optional(
-            "zone",
-            Names.NAME_TYPE,
-            "Zone the node stands in; the region's name and -a by default.");
+            required("region", Names.NAME_TYPE, "Region of the node.");
+    public static final SchemaKey<String> NODE_ZONE =
+            optional("zone", Names.NAME_TYPE, "Zone of the node. Default: <region>-a.");
 
     /** Place of one node. */
     public static final SectionShape LOCALITY =
-            SectionShape.of("locality", "Where one node stands.", NODE_REGION, NODE_ZONE);
+            SectionShape.of("locality", "Locality of one node.", NODE_REGION, NODE_ZONE);
 
     public static final SchemaKey<List<String>> PINNED_NODES = required(
             "nodes",
             ListShape.oneOrMore(Names.NODE),
-            "Nodes that have a replica, as many as the range has.");
+            "Nodes that have a replica; one per replica of the range.");
     public static final SchemaKey<String> PINNED_LEASE =
-            optional("lease", Names.NODE, "Which of them has the lease; the first by default.");
+            optional("lease", Names.NODE, "The node that holds the lease. Default: the first.");
 
     /** Where the replicas of a range are. */
     public static final SectionShape PINNED = SectionShape.withShorthand(
             "replicas",
-            "Where the replicas of a table's ranges, or of one range, are when the scenario begins. "
-                    + "Nothing keeps them there: leases and replicas move as those of others do.",
+            "Initial placement of the replicas of a table's ranges, or of one range."
+                    + " Leases and replicas can move afterwards, like any others.",
             PINNED_NODES,
             PINNED_LEASE);
 
@@ -80,27 +78,28 @@ public final class ClusterKeys {
             "nodes",
             new Drawable<>(Quantities.count("node-count", 1, 300)),
             "3",
-            "Nodes, called n1 and up.");
+            "Number of nodes, named n1 and up.");
     public static final SchemaKey<Integer> SPARE_NODES = defaulted(
             "spare_nodes",
             Quantities.count("spare-count", 0, 300),
             "0",
-            "Machines that stand ready, named as the next nodes; the verb add_node has one join.");
+            "Number of spare machines, numbered after the nodes. The verb add_node starts"
+                    + " a node on one.");
     public static final SchemaKey<List<String>> REGIONS = defaulted(
             "regions",
             ListShape.oneOrMore(Names.NAME_TYPE),
             "us-east",
-            "Regions; nodes are dealt to them in turn.");
+            "Regions; nodes are assigned to them round-robin.");
     public static final SchemaKey<Integer> ZONES = defaulted(
             "zones_per_region",
             Quantities.count("zone-count", 1, 26),
             "3",
-            "Zones in each region, called <region>-a and up; a region's nodes are dealt to them in "
-                    + "turn.");
+            "Number of zones per region, named <region>-a and up; a region's nodes are"
+                    + " assigned to them round-robin.");
     public static final SchemaKey<List<MapShape.Named<String, Fields>>> LOCALITIES = optional(
             "localities",
             new MapShape<>(Names.NODE, LOCALITY, 0),
-            "Places of single nodes, in place of the dealing.");
+            "Localities of single nodes, which override the round-robin assignment.");
     public static final SchemaKey<ClusterVersion> VERSION = defaulted(
             "version",
             Names.VERSION,
@@ -110,9 +109,10 @@ public final class ClusterKeys {
             "virtualized",
             Names.BOOLEAN,
             "true",
-            "Whether the virtual clusters exist. If false, the only virtual cluster is system and "
-                    + "every load goes there,"
-                    + " with as many ranges and with the settings of all virtual clusters, which go before the cluster's own: the control experiment.");
+            "Whether the virtual clusters exist. If false, every load runs in the system"
+                    + " virtual cluster, with the same number of ranges; the settings of all"
+                    + " virtual clusters apply there and override the cluster's own. Use it as the"
+                    + " control experiment.");
     public static final SchemaKey<List<MapShape.Named<String, Fields>>> VIRTUAL_CLUSTERS = optional(
             "virtual_clusters",
             new MapShape<>(Names.NAME_TYPE, VIRTUAL_CLUSTER, 0),
@@ -125,13 +125,10 @@ public final class ClusterKeys {
             "secure",
             Names.BOOLEAN,
             "true",
-            "Whether a connection is made with TLS and SCRAM-SHA-256: six round trips in place of two"
-                    + " (--insecure).");
+            "Whether connections use TLS and SCRAM-SHA-256, which take six round trips"
+                    + " instead of two (--insecure).");
     public static final SchemaKey<Integer> CORES = defaulted(
-            "cores",
-            Quantities.count("core-count", 1, 256),
-            "4",
-            "Processor cores of each machine.");
+            "cores", Quantities.count("core-count", 1, 256), "4", "Processor cores per machine.");
     public static final SchemaKey<Integer> REPLICATION = defaulted(
             "replication",
             Quantities.count("replication-factor", 1, 7),
@@ -141,26 +138,28 @@ public final class ClusterKeys {
     public static final SchemaKey<List<MapShape.Named<RangeRef, Fields>>> REPLICAS = optional(
             "replicas",
             new MapShape<>(TargetText.PINNED, PINNED, 0),
-            "Nodes of single tables or ranges, in place of the spreading: main.kv: [n1, n2, n4].");
+            "Placement of single tables or ranges, which overrides the even spread:"
+                    + " main.kv: [n1, n2, n4].");
     public static final SchemaKey<StorageSpec.Engine> STORAGE = defaulted(
             "storage",
             ScalarType.oneOf(
                     "storage-engine", "storage engine", Names.wordsOf(StorageSpec.Engine.values())),
             "chronicle",
-            "Engine that keeps each node's versions: chronicle (Chronicle Map; about 2 GB a node, beyond which the run stops) or heap.");
+            "Storage engine of each node: chronicle (Chronicle Map; the run stops at"
+                    + " about 2 GB per node) or heap.");
 
     public static final SchemaKey<Long> CACHE = defaulted(
             "cache",
             Sizes.SIZE,
             "128MiB",
-            "Block cache of each node (--cache): what is not in it is read from the disk. Default: "
-                    + "the modelled system's up to 25.3.");
+            "Block cache per node (--cache); other blocks are read from the disk."
+                    + " Default: that of the modelled system up to 25.3.");
 
     /** One cluster. */
     public static final SectionShape CLUSTER = SectionShape.of(
             "cluster",
-            "A physical cluster: nodes that share one keyspace, and the virtual clusters on them."
-                    + " Where a scenario has several, they share nothing but the network.",
+            "A physical cluster: nodes that share one keyspace, and the virtual clusters"
+                    + " on them. Several clusters share only the network.",
             NODES,
             SPARE_NODES,
             REGIONS,

@@ -31,8 +31,8 @@ public final class EnvironmentKeys {
     public static final SchemaKey<Latency.Uniform> BETWEEN_CLUSTERS = optional(
             "between_clusters",
             Quantities.LATENCY,
-            "One-way latency between machines of different clusters, wherever they stand; by their "
-                    + "places when left out.");
+            "One-way latency between machines of different clusters, wherever they are."
+                    + " Default: by their localities.");
     public static final SchemaKey<Latency.Uniform> CLIENTS = defaulted(
             "clients",
             Quantities.LATENCY,
@@ -42,22 +42,21 @@ public final class EnvironmentKeys {
             "loss",
             Quantities.SHARE,
             "0%",
-            "Share of packets lost between nodes; a connection sends them again, so that loss "
-                    + "shows as latency.");
+            "Share of packets lost between nodes. Connections retransmit them, so loss"
+                    + " shows as latency.");
 
     public static final SchemaKey<Long> RTO_MIN = defaulted(
             "rto_min",
             Quantities.DURATION,
             "200ms",
-            "Least time after which TCP sends again what was not acknowledged; it doubles with "
-                    + "each try. Default: Linux, where ip route sets it.");
+            "Minimum TCP retransmission timeout; it doubles with each retry. Default:"
+                    + " that of Linux, where ip route sets it.");
 
     /** Links. */
     public static final SectionShape NETWORK = SectionShape.of(
             "network",
-            "Latencies of all links, drawn uniformly from middle ± spread for each packet. "
-                    + "Defaults: our choice, of the"
-                    + " order public clouds show.",
+            "Latencies of all links, sampled uniformly from middle ± spread for each"
+                    + " packet. The defaults are our choice, and typical of public clouds.",
             WITHIN_ZONE,
             BETWEEN_ZONES,
             BETWEEN_REGIONS,
@@ -70,31 +69,32 @@ public final class EnvironmentKeys {
             "offset",
             new Drawable<>(Quantities.DURATION),
             "0s",
-            "Each machine's clock starts at an offset drawn from plus or minus this.");
+            "Each machine's clock starts with a random offset of up to this much in either direction.");
     public static final SchemaKey<Double> DRIFT = defaulted(
             "drift",
             new Drawable<>(Quantities.PPM),
             "0ppm",
-            "Each machine's clock drifts by a rate drawn from plus or minus this.");
+            "Each machine's clock drifts at a random rate of up to this much in either direction.");
     public static final SchemaKey<Long> MAX_OFFSET = defaulted(
             "max_offset",
             Quantities.DURATION,
             "500ms",
-            "Greatest offset between any two clocks that the cluster promises correctness for "
-                    + "(--max-offset). A timestamp further ahead is refused; a node whose clock is "
-                    + "more than 80 % of it away from at least half of its peers ends itself. In "
-                    + "a cluster of three one bad clock may take the good ones along.");
+            "Largest offset between any two clocks for which the cluster guarantees"
+                    + " correctness (--max-offset). A timestamp further ahead is refused. A node"
+                    + " shuts itself down if its clock differs by more than 80 % of this from at"
+                    + " least half of its peers. In a cluster of three, one bad clock can shut down"
+                    + " the good nodes too.");
     public static final SchemaKey<Boolean> MAX_OFFSET_CHECK = defaulted(
             "max_offset_check",
             Names.BOOLEAN,
             "true",
-            "Whether a node whose clock is too far away ends itself (false: "
-                    + "--disable-max-offset-check).");
+            "Whether a node shuts itself down when its clock offset is too large (false:"
+                    + " --disable-max-offset-check).");
 
     /** Clocks. */
     public static final SectionShape CLOCKS = SectionShape.of(
             "clocks",
-            "How far the machines' clocks are apart.",
+            "Offsets and drifts of the machines' clocks.",
             OFFSET,
             DRIFT,
             MAX_OFFSET,
@@ -104,26 +104,28 @@ public final class EnvironmentKeys {
             "sync",
             Quantities.LATENCY,
             "0.5ms ± 0.1ms",
-            "Time until a write is durable, beyond moving its bytes. Default: our choice, a network "
-                    + "disk of the faster kind.");
+            "Time until a write is durable, in addition to transferring its bytes."
+                    + " Default: our choice, a fast network disk.");
 
     public static final SchemaKey<Latency.Uniform> READ = defaulted(
             "read",
             Quantities.LATENCY,
             "0.5ms ± 0.1ms",
-            "Time until the first byte of a read is there. Default: our choice, as of a sync.");
+            "Time to the first byte of a read. Default: our choice, like that of a sync.");
     public static final SchemaKey<Long> BANDWIDTH = defaulted(
             "bandwidth",
             Sizes.BANDWIDTH,
             "125MiB/s",
-            "What a disk moves, reads and writes together: a sync takes longer by what was written "
-                    + "since the last. Default: an Amazon EBS gp3 volume's.");
+            "Disk bandwidth for reads and writes together. A sync takes longer the more"
+                    + " was written since the previous one. Default: that of an Amazon EBS gp3"
+                    + " volume.");
     public static final SchemaKey<Integer> IOPS = defaulted(
             "iops",
             Quantities.count("iops", 1, 10_000_000),
             "3000",
-            "Reads and syncs a disk begins in a second; more of them wait. One that moves more than "
-                    + "256KiB counts as several. Default: an Amazon EBS gp3 volume's.");
+            "Reads and syncs that a disk starts per second; further ones wait. One of"
+                    + " more than 256KiB counts as several. Default: that of an Amazon EBS gp3"
+                    + " volume.");
 
     /** Disks. */
     public static final SectionShape DISK =
@@ -133,20 +135,21 @@ public final class EnvironmentKeys {
             "check_interval",
             Quantities.DURATION,
             "2s",
-            "HAProxy's inter: each node is asked so often whether it is ready. Three bad answers "
-                    + "take it out, two good ones bring it back.");
+            "Interval of the health checks (HAProxy's inter). Three failed checks mark a"
+                    + " node down, and two successful ones mark it up.");
     public static final SchemaKey<Boolean> REDISPATCH = defaulted(
             "redispatch",
             Names.BOOLEAN,
             "true",
-            "Whether a client that lost its session on a node, or was refused there, is sent to "
-                    + "another one. If false it may be sent back until the checks have taken the "
-                    + "node out, as by a balancer that sees connections only.");
+            "Whether a client that lost its session on a node, or was refused there, is"
+                    + " sent to another node. If false, it may be sent back until the health checks"
+                    + " mark the node down, as with a layer 4 balancer.");
 
     /** Load balancers. */
     public static final SectionShape BALANCER = SectionShape.of(
             "balancer",
-            "The load balancer in front of each cluster: new connections go to ready nodes in turn.",
+            "The load balancer in front of each cluster. It assigns new connections to"
+                    + " ready nodes round-robin.",
             CHECK_INTERVAL,
             REDISPATCH);
 

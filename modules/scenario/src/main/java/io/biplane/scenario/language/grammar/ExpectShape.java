@@ -27,14 +27,15 @@ public final class ExpectShape implements Shape<ExpectShape.Expected> {
     public static final SchemaKey<List<Check>> ALWAYS = SchemaKey.optional(
             "always",
             ListShape.oneOrMore(Measures.CHECK),
-            "Checks that hold at every moment. 'not' before one: it has to be found broken, which is "
-                    + "what the run is there to show; 'maybe not': it may be. 'with <key>=<value>' behind one: in that "
-                    + "variant only.");
+            "Checks that must pass at all times. With 'not' before it, a check must fail;"
+                    + " with 'maybe not', it may fail. With 'with <key>=<value>' after it, it"
+                    + " applies only to that variant.");
     public static final SchemaKey<List<Coverage>> SOMETIMES = SchemaKey.optional(
             "sometimes",
             ListShape.oneOrMore(Measures.COVERED),
-            "Things of which each has to happen at least once; a run that never exercised them "
-                    + "fails as vacuous. 'with <key>=<value>' behind one: in that variant only.");
+            "Events that must each happen at least once; a run without one of them fails"
+                    + " as vacuous. With 'with <key>=<value>' after it, an event applies only to"
+                    + " that variant.");
 
     /** Scopes and what is under them. */
     public static final MapShape<Scope, List<MapShape.Named<Metric, BoundText>>> SCOPES =
@@ -44,7 +45,9 @@ public final class ExpectShape implements Shape<ExpectShape.Expected> {
     public static final SchemaKey<Expected> AS_WRITTEN = SchemaKey.optional(
             "as_written",
             new ExpectShape(List.of(ALWAYS)),
-            "Checks and bounds that need all steps of the timeline, or the conditions that the file leaves at their defaults. A swarm, which draws both, does not judge them.");
+            "Checks and bounds that need all steps of the timeline, or the default values"
+                    + " of conditions that the file leaves open. A swarm varies both, so it skips"
+                    + " them.");
 
     /** All of {@code expect}. */
     public static final ExpectShape EXPECT =

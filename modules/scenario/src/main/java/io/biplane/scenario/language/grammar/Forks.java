@@ -64,9 +64,9 @@ public final class Forks {
             return context.report(
                     mark.position(),
                     Problem.Kind.MEANING,
-                    "seeds part at the mark '" + name
+                    "seeds diverge at the mark '" + name
                             + "', so it has to be one instant that is known beforehand",
-                    "write it once, with 'at' and the time that a run tells for it");
+                    "write it once, with 'at' and the time that a run prints for it");
         }
         return Optional.of(new Fork(at.get(), from.value(ScenarioKeys.FROM_SEED)));
     }
@@ -106,7 +106,7 @@ public final class Forks {
                             .position(),
                     Problem.Kind.MEANING,
                     disorder.get(),
-                    "write splices in order of time, and behind the mark of 'from'");
+                    "write splices in order of time, and after the mark of 'from'");
             return List.of();
         }
         return all;

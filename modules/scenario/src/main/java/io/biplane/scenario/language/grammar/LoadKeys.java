@@ -22,67 +22,73 @@ public final class LoadKeys {
     public static final SchemaKey<OwnClasses.Workload> WORKLOAD = required(
             "workload",
             OwnClasses.WORKLOAD,
-            "What the clients do: kv reads and upserts random rows, and may count them all; bank moves money between "
-                    + "accounts and audits the total; records inserts, updates and deletes rows that several clients want, and"
-                    + " finds them by key, span and secondary index; append runs transactions that read lists and append to"
-                    + " them; a class of your own, with its package, does what you"
-                    + " say (docs/chaos-tests.md).");
+            "What the clients do. kv reads and upserts random rows, and can count all"
+                    + " rows. bank transfers money between accounts and audits the total. records"
+                    + " inserts, updates and deletes contended rows, and finds them by key, span"
+                    + " and secondary index. append runs transactions that read lists and append to"
+                    + " them. A fully qualified class name runs your own workload"
+                    + " (docs/chaos-tests.md).");
     public static final SchemaKey<String> CLUSTER = optional(
             "cluster",
             Names.NAME_TYPE,
-            "Cluster the clients connect to; needed where there are several.");
+            "Cluster that the clients connect to; required if there are several.");
     public static final SchemaKey<String> VIRTUAL_CLUSTER = defaulted(
             "virtual_cluster",
             Names.NAME_TYPE,
             "main",
-            "Virtual cluster the clients connect to. A table in system has no range of its own: it lies in system.tables, or without virtualization behind those of the other loads.");
+            "Virtual cluster that the clients connect to. A table in system has no range"
+                    + " of its own: it is stored in system.tables, or, without virtualization,"
+                    + " after the tables of the other loads.");
     public static final SchemaKey<Integer> CLIENTS = defaulted(
             "clients",
             new Drawable<>(Quantities.count("client-count", 1, 10_000)),
             "16",
-            "Connections; the clients are called <load>-1 and up.");
+            "Number of connections; the clients are named <load>-1 and up.");
     public static final SchemaKey<Arrivals.Model> MODEL = defaulted(
             "model",
             ScalarType.oneOf(
                     "arrival-model", "arrival model", Names.wordsOf(Arrivals.Model.values())),
             "open",
-            "open: operations are due at the rate, whatever the answers, and latency counts from "
-                    + "when they were due."
-                    + " closed: each client sends the next operation when the last is answered; "
-                    + "hides queueing.");
+            "open: operations are due at a fixed rate regardless of answers, and latency"
+                    + " is measured from the due time. closed: each client sends its next operation"
+                    + " when the previous one is answered, which hides queueing.");
     public static final SchemaKey<Double> RATE = optional(
             "rate",
             new Drawable<>(Quantities.RATE),
-            "Operations due per second over all clients; 100/s by default in the open model, and 1000000/s at most. In "
-                    + "the closed model an upper limit, of which each client keeps its share.");
+            "Operations per second over all clients; 100/s by default in the open model,"
+                    + " and at most 1000000/s. In the closed model it is an upper limit, divided"
+                    + " evenly among the clients.");
     public static final SchemaKey<Long> FROM = defaulted(
             "from",
             new Drawable<>(Quantities.DURATION),
             "0s",
-            "When the first operation is due. The clients log in at zero all the same, and an earlier fault meets their idle sessions.");
+            "When the first operation is due. The clients still log in at time zero, so"
+                    + " an earlier fault affects their idle sessions.");
     public static final SchemaKey<Long> UNTIL = optional(
             "until",
             new Drawable<>(Quantities.DURATION),
-            "From when on no operation is due; the horizon by default.");
+            "When operations stop being due. Default: the horizon.");
     public static final SchemaKey<Long> RAMP = defaulted(
             "ramp",
             new Drawable<>(Quantities.DURATION),
             "0s",
-            "Time over which the rate rises evenly from nothing to its full; in the closed model "
-                    + "without a rate, clients begin one after another over it. What is measured "
-                    + "counts from the start all the same.");
+            "Time over which the rate rises linearly from zero. In the closed model"
+                    + " without a rate, the clients start one after another over this time."
+                    + " Measurements include the ramp.");
     public static final SchemaKey<Long> TIMEOUT = defaulted(
             "timeout",
             Quantities.DURATION,
             "10s",
-            "After which a client gives an operation up; its outcome is unknown then. Our choice.");
+            "Time after which a client abandons an operation, whose outcome is then"
+                    + " unknown. The default is our choice.");
 
     public static final SchemaKey<List<Arrivals.Operations>> ONLY = optional(
             "only",
             ListShape.oneOrMore(Quantities.OPERATIONS),
-            "Of an open load, the operations that are sent: 3/17 is the 17th of client 3, 3/17-40 a "
-                    + "stretch. Each is what it is without this key, at its time. Clients of which "
-                    + "none is named do not connect. 'biplane shrink' writes it.");
+            "The only operations that an open load sends: 3/17 is the 17th of client 3,"
+                    + " and 3/17-40 is a range. Each keeps the content and time that it has without"
+                    + " this key. Clients without a listed operation do not connect. 'biplane"
+                    + " shrink' writes this key.");
 
     /** One load. */
     public static final SectionShape LOAD = SectionShape.of(

@@ -26,29 +26,30 @@ public final class MachineFaultKeys {
             VerbShape.of(MachineFault.SlowDisk.FACTS, "Makes syncs slow.", NODE, SYNC);
     public static final VerbShape DISK_STALL = VerbShape.withShorthand(
             MachineFault.DiskStall.FACTS,
-            "No sync completes until healed. After storage.max_sync_duration the node ends"
-                    + " itself, and comes back when the fault is over.",
+            "No sync completes until the fault is healed. After storage.max_sync_duration"
+                    + " the node shuts itself down, and it restarts when the fault is over.",
             NODE);
     public static final VerbShape DISK_FULL = VerbShape.withShorthand(
             MachineFault.DiskFull.FACTS,
-            "Nothing more fits on the disk. The node ends itself when a write finds no room, and "
-                    + "comes back when the fault is over.",
+            "The disk is full. The node shuts itself down at the first write that does"
+                    + " not fit, and restarts when the fault is over.",
             NODE);
     public static final VerbShape SYNC_ERROR = VerbShape.withShorthand(
             MachineFault.SyncError.FACTS,
-            "Every sync fails. The node ends itself at the first one, and comes back when the "
-                    + "fault is over.",
+            "Every sync fails. The node shuts itself down at the first one, and restarts"
+                    + " when the fault is over.",
             NODE);
     public static final VerbShape LOST_SYNC = VerbShape.withShorthand(
             MachineFault.LostSync.FACTS,
-            "Syncs are answered and keep nothing: a loss of power takes back all that was written"
-                    + " since, acknowledged or not. A node that learns of it ends itself.",
+            "Syncs succeed but persist nothing, so a power loss discards everything"
+                    + " written since the fault began, acknowledged or not. A node that detects"
+                    + " this shuts itself down.",
             NODE);
     public static final VerbShape TORN_TAIL = VerbShape.withShorthand(
             MachineFault.TornTail.FACTS,
-            "A loss of power leaves a part of the writes that were not synced, the last of them "
-                    + "perhaps torn. Each store keeps a part of its own: the log may have a later "
-                    + "write and the rows lack an earlier one.",
+            "A power loss keeps some of the unsynced writes, and the last of them may be"
+                    + " torn. Each store keeps a different part, so the log may have a later write"
+                    + " while the rows lack an earlier one.",
             NODE);
     public static final SchemaKey<MachineFault.DamageDisk.Store> STORE = required(
             "store",
@@ -62,34 +63,33 @@ public final class MachineFaultKeys {
             new Drawable<>(ScalarType.oneOf(
                     "damage", "damage", Names.wordsOf(MachineFault.DamageDisk.Damage.values()))),
             "bit_rot",
-            "A bit flips, another record was written to the place, or the place reads as before it "
-                    + "was written.");
+            "The kind of damage: a flipped bit, another record written to the same place,"
+                    + " or a read that returns the previous contents.");
     public static final VerbShape DAMAGE_DISK = VerbShape.of(
             MachineFault.DamageDisk.FACTS,
-            "The device changes a record at random and tells nobody. The node finds it when it "
-                    + "reads the record, and ends.",
+            "Silently corrupts a random record. The node detects it when it reads the"
+                    + " record, and shuts itself down.",
             NODE,
             STORE,
             DAMAGE);
     public static final SchemaKey<Double> FACTOR = required(
-            "factor", new Drawable<>(Quantities.FACTOR), "How many times as long all work takes.");
+            "factor", new Drawable<>(Quantities.FACTOR), "Factor by which all work is slower.");
     public static final VerbShape SLOW_CPU =
             VerbShape.of(MachineFault.SlowCpu.FACTS, "Makes processors slow.", NODE, FACTOR);
     public static final SchemaKey<Latency.Uniform> STOP_OF_THE_WORLD = required(
             "pause",
             new Drawable<>(Quantities.LATENCY),
-            "How long the process stands still for a collection.");
-    public static final SchemaKey<Latency.Uniform> INTERVAL = defaulted(
-            "interval", Quantities.LATENCY, "1s..5s", "How long it runs between two of them.");
+            "Length of each garbage collection pause.");
+    public static final SchemaKey<Latency.Uniform> INTERVAL =
+            defaulted("interval", Quantities.LATENCY, "1s..5s", "Time between two pauses.");
     public static final SchemaKey<Double> SLOWER = defaulted(
             "factor",
             new Drawable<>(Quantities.FACTOR),
             "1.5",
-            "How many times as long all work takes between them.");
+            "Factor by which all work is slower between the pauses.");
     public static final VerbShape HEAP_PRESSURE = VerbShape.of(
             MachineFault.HeapPressure.FACTS,
-            "Memory runs short: work takes longer, and again and again the process stands still "
-                    + "to collect garbage.",
+            "Memory runs short: work is slower, and the process pauses repeatedly to collect garbage.",
             NODE,
             STOP_OF_THE_WORLD,
             INTERVAL,
@@ -107,7 +107,7 @@ public final class MachineFaultKeys {
             "Rate by which the clock runs fast or slow, on top of its own drift.");
     public static final VerbShape CLOCK_SKEW = VerbShape.of(
             MachineFault.ClockSkew.FACTS,
-            "Makes a clock run fast or slow; healed by setting it right.",
+            "Makes a clock run fast or slow; healing resets it to the correct time.",
             NODE,
             DRIFT);
 
@@ -115,10 +115,10 @@ public final class MachineFaultKeys {
             "cores",
             new Drawable<>(Quantities.count("lost_cores", 1, 255)),
             "1",
-            "How many cores are lost; one always stays.");
+            "Number of cores lost; at least one remains.");
     public static final VerbShape LOSE_CORES = VerbShape.withShorthand(
             MachineFault.LoseCores.FACTS,
-            "Takes cores away: each task is as fast as before, and fewer run at once.",
+            "Removes cores: each task is as fast as before, but fewer run in parallel.",
             NODE,
             CORES);
 

@@ -22,19 +22,21 @@ public final class StepKeys {
     public static final SchemaKey<Long> AT = optional(
             "at",
             new Drawable<>(Quantities.DURATION),
-            "Trigger: the virtual time at which it fires.");
+            "Trigger: the virtual time at which the step fires.");
     public static final SchemaKey<Long> EVERY = optional(
             "every",
             new Drawable<>(Quantities.DURATION),
-            "Trigger: it fires again and again with this interval, inside 'between'; random values "
-                    + "are drawn anew each time.");
+            "Trigger: the step fires repeatedly at this interval, within 'between'."
+                    + " Random values are sampled again each time.");
     public static final SchemaKey<Condition> WHEN = optional(
-            "when", ConditionText.CONDITION, "Trigger: it fires the moment the state first holds.");
+            "when",
+            ConditionText.CONDITION,
+            "Trigger: the step fires as soon as this condition is true.");
     public static final SchemaKey<String> AFTER = optional(
             "after",
             Names.STEP_ID,
-            "Trigger: it fires when that step is complete: a drain has ended, a node serves, a "
-                    + "fault was healed.");
+            "Trigger: the step fires when that step is complete: a drain has ended, a"
+                    + " node serves, or a fault was healed.");
     public static final SchemaKey<List<Long>> BETWEEN = optional(
             "between",
             ListShape.of(Quantities.DURATION, 2),
@@ -47,12 +49,12 @@ public final class StepKeys {
     public static final SchemaKey<Long> FOR = optional(
             "for",
             new Drawable<>(Quantities.DURATION),
-            "After which a lasting fault ends by itself: links heal, a paused process resumes, a "
-                    + "killed node is restarted.");
+            "Duration of a lasting fault. After it, links heal, a paused process resumes,"
+                    + " and a killed node is restarted.");
     public static final SchemaKey<String> ID = optional(
             "id",
             Names.STEP_ID,
-            "Name for 'after', 'heal' and expect; the verb and a number by default.");
+            "Name of the step for 'after', 'heal' and 'expect'. Default: the verb and a number.");
 
     /** The triggers' words. */
     public static final List<String> TRIGGERS = List.of("at", "every", "when", "after");
@@ -68,7 +70,7 @@ public final class StepKeys {
         keys.addAll(VerbKeys.asKeys());
         return new SectionShape(
                         "step",
-                        "One thing that happens: exactly one trigger and exactly one verb.",
+                        "A step: exactly one trigger and exactly one verb.",
                         keys,
                         List.of(),
                         Optional.empty())

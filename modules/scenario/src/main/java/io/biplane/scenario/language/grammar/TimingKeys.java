@@ -20,8 +20,9 @@ public final class TimingKeys {
             "network_timeout",
             Quantities.DURATION,
             "2s",
-            "COCKROACH_NETWORK_TIMEOUT. A dial may take twice as long. Who has said nothing for three times as long gets no "
-                    + "more of a snapshot, and its clock does not count.");
+            "COCKROACH_NETWORK_TIMEOUT. A dial may take twice as long. A peer that is"
+                    + " silent for three times as long gets no more snapshot data, and its clock"
+                    + " offset is ignored.");
     public static final SchemaKey<Long> RAFT_TICK = defaulted(
             "raft_tick",
             Quantities.DURATION,
@@ -31,49 +32,52 @@ public final class TimingKeys {
             "raft_heartbeat_ticks",
             Quantities.count("raft_heartbeat_ticks", 1, TICKS_MAX),
             "2",
-            "COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS. A leader is heard so often.");
+            "COCKROACH_RAFT_HEARTBEAT_INTERVAL_TICKS. Interval of a leader's heartbeats.");
     public static final SchemaKey<Integer> RAFT_ELECTION_TICKS = defaulted(
             "raft_election_ticks",
             Quantities.count("raft_election_ticks", 2, TICKS_MAX),
             "4",
-            "COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS. A replica that hears no leader for one to two "
-                    + "times as long stands for election.");
+            "COCKROACH_RAFT_ELECTION_TIMEOUT_TICKS. A replica that hears from no leader"
+                    + " for one to two times as long starts an election.");
     public static final SchemaKey<Long> RANGE_LEASE = defaulted(
             "range_lease",
             Quantities.DURATION,
             "6s",
-            "COCKROACH_RANGE_LEASE_DURATION. Life of an expiration lease and of a node's liveness "
-                    + "record; both are renewed after half of it.");
+            "COCKROACH_RANGE_LEASE_DURATION. Lifetime of an expiration lease and of a"
+                    + " node's liveness record; both are renewed after half of it.");
     public static final SchemaKey<Long> STORE_LIVENESS_HEARTBEAT = defaulted(
             "store_liveness_heartbeat",
             Quantities.DURATION,
             "1s",
-            "COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL. A store asks its peers for support so "
-                    + "often.");
+            "COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL. Interval at which a store asks"
+                    + " its peers for support.");
     public static final SchemaKey<Long> STORE_LIVENESS_SUPPORT = defaulted(
             "store_liveness_support",
             Quantities.DURATION,
             "3s",
-            "COCKROACH_STORE_LIVENESS_SUPPORT_DURATION. Life of that support, and with it of a "
-                    + "leader lease.");
+            "COCKROACH_STORE_LIVENESS_SUPPORT_DURATION. Lifetime of that support, and"
+                    + " thus of a leader lease.");
 
     public static final SchemaKey<Long> REPLICATE_QUEUE = defaulted(
             "replicate_queue_interval",
             Quantities.DURATION,
             "1m",
-            "A store looks so often for replicas on nodes that are dead or leave the cluster, and for ranges with too few.");
+            "Interval at which a store looks for replicas on dead or decommissioning"
+                    + " nodes, and for under-replicated ranges.");
     public static final SchemaKey<Long> RAFT_LOG_TRUNCATION = defaulted(
             "raft_log_truncation_threshold",
             Sizes.SIZE,
             "16MiB",
-            "COCKROACH_RAFT_LOG_TRUNCATION_THRESHOLD. A Raft log is cut when it is longer, or every 2,000 entries; who was "
-                    + "away needs a snapshot then.");
+            "COCKROACH_RAFT_LOG_TRUNCATION_THRESHOLD. A Raft log is truncated when it"
+                    + " exceeds this size, or every 2,000 entries. A replica that missed those"
+                    + " entries needs a snapshot.");
     public static final SchemaKey<Long> GC_TTL = defaulted(
             "gc_ttl",
             Quantities.DURATION,
             "4h",
-            "gc.ttlseconds of all zones. Versions of rows go that were overwritten longer ago; a "
-                    + "transaction that is older fails, also one of the set-up or a final read.");
+            "gc.ttlseconds of all zones. Row versions that were overwritten longer ago"
+                    + " are removed. An older transaction fails, even one of the set-up or a final"
+                    + " read.");
 
     /**
      * Source of the default: a few seconds are CockroachDB's aim for a whole node
@@ -83,15 +87,15 @@ public final class TimingKeys {
     public static final SchemaKey<Latency.Uniform> START = optional(
             "start",
             Quantities.LATENCY,
-            "Time from a node's restart until it begins to serve: the program and its stores are "
-                    + "loaded, logs replayed. Drawn anew each time. 2s..4s by default; nothing with "
-                    + "lockstep.");
+            "Time from a node's restart until it begins to serve, for loading the program"
+                    + " and its stores and replaying logs. Sampled for each start. Default: 2s..4s,"
+                    + " or 0 with lockstep.");
 
     /** Timings. */
     public static final SectionShape TIMINGS = SectionShape.of(
             "timings",
-            "Timings of the nodes, and a size, that are no cluster settings: each process is started "
-                    + "with them.",
+            "Node timings, and one size, that are not cluster settings. Each process"
+                    + " starts with them.",
             NETWORK_TIMEOUT,
             RAFT_TICK,
             RAFT_HEARTBEAT_TICKS,

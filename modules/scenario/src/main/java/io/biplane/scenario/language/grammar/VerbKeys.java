@@ -44,14 +44,15 @@ public final class VerbKeys {
     public static final SchemaKey<Refusal> EXPECT_ERROR = optional(
             "expect_error",
             Names.REFUSAL,
-            "It has to be refused, with this SQLSTATE or a message that contains this text; the "
-                    + "run fails otherwise.");
+            "The step must be refused with this SQLSTATE, or with a message that contains"
+                    + " this text; otherwise the run fails.");
 
     public static final SchemaKey<Long> WAIT = defaulted(
             "wait",
             Quantities.DURATION,
             "10m",
-            "Longest time for the whole drain (--drain-wait); raised to what the system's settings give its phases.");
+            "Time limit for the whole drain (--drain-wait); raised to the sum that the"
+                    + " system's settings allow its phases.");
     public static final SchemaKey<Boolean> SHUTDOWN = defaulted(
             "shutdown",
             Names.BOOLEAN,
@@ -59,24 +60,31 @@ public final class VerbKeys {
             "Whether the process ends after the drain (--shutdown).");
     public static final VerbShape DRAIN = VerbShape.withShorthand(
             ProcessVerb.Drain.FACTS,
-            "Moves sessions, then leases and leaderships, off a node, virtual clusters first. The "
-                    + "node stays up. Several nodes one after another.",
+            "Moves sessions, then leases and Raft leadership, off a node, starting with"
+                    + " its virtual clusters. The node stays up. Several nodes are drained one"
+                    + " after another.",
             NODE,
             WAIT,
             SHUTDOWN);
 
     public static final SchemaKey<ClusterVersion> OTHER_VERSION = optional(
-            "version", Names.VERSION, "Release of the binary it boots; the one it had by default.");
+            "version",
+            Names.VERSION,
+            "Release of the binary to boot. Default: the one that the node had.");
     public static final VerbShape RESTART = VerbShape.withShorthand(
             ProcessVerb.Restart.FACTS,
-            "Ends the process if it still runs, at once, and boots the node. Several that run go one after another; kill with for takes them together.",
+            "Kills the process if it still runs, and boots the node. Several running"
+                    + " nodes restart one after another; use kill with for to restart them"
+                    + " together.",
             NODE,
             OTHER_VERSION,
             EXPECT_ERROR);
 
     public static final VerbShape ADD_NODE = VerbShape.withShorthand(
             ProcessVerb.AddNode.FACTS,
-            "Starts a node on a spare machine (spare_nodes), with the newest binary that a node has; it joins the cluster. Several one after another.",
+            "Starts a node on a spare machine (spare_nodes), with the newest binary in"
+                    + " the cluster, and joins it to the cluster. Several nodes join one after"
+                    + " another.",
             NODE);
     public static final SchemaKey<Target> MOVED =
             required("node", new Drawable<>(TargetText.TARGET), "Node that moves.");
@@ -84,16 +92,16 @@ public final class VerbKeys {
             required("to", TargetText.TARGET, "Spare machine (spare_nodes) that gets its disk.");
     public static final VerbShape MOVE_NODE = VerbShape.of(
             ProcessVerb.MoveNode.FACTS,
-            "Switches a node's machine off, and starts the node from its disk on another one: the same "
-                    + "node under a new address. Later steps call it by that machine's name.",
+            "Powers a node's machine off and starts the node from its disk on another"
+                    + " machine, under a new address. Later steps use that machine's name.",
             MOVED,
             SPARE);
     public static final SchemaKey<Boolean> WIPED = defaulted(
             "wiped",
             Names.BOOLEAN,
             "false",
-            "Whether it means the nodes that the machine had before its disk was wiped, and not "
-                    + "the one that has joined from it since.");
+            "Whether the step targets the nodes that the machine had before its disk was"
+                    + " wiped, instead of the one that has joined from it since.");
     public static final SchemaKey<AdminVerb.Decommission.Checks> CHECKS = defaulted(
             "checks",
             ScalarType.oneOf(
@@ -101,12 +109,13 @@ public final class VerbKeys {
                     "kind of checks",
                     Names.wordsOf(AdminVerb.Decommission.Checks.values())),
             "enabled",
-            "enabled: it is refused, which fails the run, if too few nodes would be left for a range. "
-                    + "skip: it begins all the same, and waits for more nodes. A run that omits steps checks only what has expect_error.");
+            "enabled: the step is refused, which fails the run, if too few nodes would be"
+                    + " left for a range. skip: it begins anyway and waits for more nodes. A run"
+                    + " that omits steps checks only steps with expect_error.");
     public static final VerbShape DECOMMISSION = VerbShape.withShorthand(
             AdminVerb.Decommission.FACTS,
-            "Takes a node out of the cluster for good: its replicas go elsewhere, then it is "
-                    + "drained and decommissioned.",
+            "Removes a node permanently: its replicas move to other nodes, and then it is"
+                    + " drained and decommissioned.",
             NODE,
             WIPED,
             CHECKS,
@@ -114,24 +123,25 @@ public final class VerbKeys {
 
     public static final VerbShape STOP = VerbShape.withShorthand(
             ProcessVerb.Stop.FACTS,
-            "SIGTERM: the node drains, then its process ends. Several nodes one after another; for counts from the end of the last.",
+            "SIGTERM: the node drains, and then its process exits. Several nodes stop one"
+                    + " after another, and 'for' counts from the exit of the last.",
             NODE);
     public static final VerbShape KILL = VerbShape.withShorthand(
             ProcessVerb.Kill.FACTS,
-            "SIGKILL: the process is gone; what it had written stays.",
+            "SIGKILL: the process ends at once; its writes are kept.",
             NODE);
     public static final VerbShape POWER_OFF = VerbShape.withShorthand(
             ProcessVerb.PowerOff.FACTS,
-            "The machine is gone, and with it every write that was not synced.",
+            "The machine loses power, and with it every unsynced write.",
             NODE);
     public static final VerbShape WIPE = VerbShape.withShorthand(
             ProcessVerb.Wipe.FACTS,
-            "The process is gone, and all its disk held. What starts there again joins as a new "
-                    + "node.",
+            "The process ends and its disk is erased. A process that starts there later"
+                    + " joins as a new node.",
             NODE);
     public static final VerbShape PAUSE = VerbShape.withShorthand(
             MachineFault.Pause.FACTS,
-            "SIGSTOP: the process stands still, and packets for it wait.",
+            "SIGSTOP: the process is suspended, and packets for it wait.",
             NODE);
     public static final VerbShape RESUME =
             VerbShape.withShorthand(Remedy.Resume.FACTS, "Ends every pause of the nodes.", NODE);
@@ -139,11 +149,12 @@ public final class VerbKeys {
     public static final SchemaKey<ActorName> ACTOR = required(
             "actor",
             new Drawable<>(ActorText.ACTOR),
-            "Its path in the node's process, or replica(main.kv) for a range's replica there.");
+            "Path of the actor in the node's process, or replica(main.kv) for a range's"
+                    + " replica there.");
     public static final VerbShape STALL_ACTOR = VerbShape.of(
             MachineFault.StallActor.FACTS,
-            "One actor of a node's process is stuck: its mailbox takes nothing in hand until "
-                    + "healed. All others go on.",
+            "One actor of a node's process stops processing its mailbox until the fault"
+                    + " is healed. All other actors continue.",
             NODE,
             ACTOR);
 
@@ -156,8 +167,8 @@ public final class VerbKeys {
             "clients",
             TargetText.CLIENTS,
             "everywhere",
-            "Whom clients, and their load balancers, reach: every node, or those on the side that "
-                    + "names this one.");
+            "The nodes that clients and their load balancers can reach: all, or those on"
+                    + " the side of the named node.");
     public static final VerbShape PARTITION = VerbShape.withShorthand(
             NetworkFault.Partition.FACTS,
             "Cuts the network between groups of nodes, both ways.",
@@ -170,7 +181,8 @@ public final class VerbKeys {
             required("to", NODES_SHAPE, "Nodes that do not get them.");
     public static final VerbShape ONE_WAY = VerbShape.of(
             NetworkFault.OneWay.FACTS,
-            "Loses all packets from some nodes to others; those on the way back pass, though TCP soon stalls there too for want of acknowledgements.",
+            "Drops all packets from some nodes to others. Packets in the other direction"
+                    + " pass, but TCP soon stalls there too for lack of acknowledgements.",
             FROM,
             TO);
     public static final VerbShape ISOLATE = VerbShape.withShorthand(
@@ -180,24 +192,25 @@ public final class VerbKeys {
             defaulted("node", NODES_SHAPE, "all_nodes", "Nodes of the ring, in its order.");
     public static final VerbShape PARTITION_RING = VerbShape.withShorthand(
             NetworkFault.PartitionRing.FACTS,
-            "Leaves each node its nearest neighbours in a ring: each reaches a majority, and no "
-                    + "two the same. Takes four nodes or more.",
+            "Each node reaches only its nearest neighbours in a ring, so that each sees a"
+                    + " different majority. Needs at least four nodes.",
             RING);
 
     public static final SchemaKey<List<Target>> OTHER_SIDE = defaulted(
             "to",
             NODES_SHAPE,
             "others",
-            "Nodes on the other side. The others of all_nodes are, for each, the rest: all links between nodes.");
+            "Nodes on the other side. With from: all_nodes, 'others' means all links between nodes.");
     public static final VerbShape HOLD_PACKETS = VerbShape.of(
             NetworkFault.HoldPackets.FACTS,
-            "Holds packets back, both ways, and lets them go at once when it ends.",
+            "Delays all packets in both directions, and releases them at once when the fault ends.",
             FROM,
             OTHER_SIDE);
     public static final VerbShape DROP_CONNECTIONS = VerbShape.of(
             NetworkFault.DropConnections.FACTS,
-            "A firewall on the way forgets the connections: what is sent over them vanishes, and "
-                    + "each end takes its own for standing until it gives up. New ones pass.",
+            "A firewall forgets the open connections: data sent over them vanishes, and"
+                    + " each end considers its connection open until it times out. New connections"
+                    + " work.",
             FROM,
             OTHER_SIDE);
 
@@ -212,19 +225,22 @@ public final class VerbKeys {
             "burst",
             new Drawable<>(Quantities.DURATION),
             "0s",
-            "Mean length of the times in which all packets are lost, so that their share comes to "
-                    + "loss; 0s: each is lost for itself.");
+            "Mean length of the bursts in which all packets are lost; their total share"
+                    + " is 'loss'. With 0s, each packet is lost independently.");
     public static final SchemaKey<Long> LINK_BANDWIDTH = optional(
             "bandwidth",
             new Drawable<>(Sizes.BANDWIDTH),
-            "What passes each way between two machines.");
+            "Bandwidth in each direction between two machines.");
     public static final SchemaKey<Double> REORDER = defaulted(
             "reorder",
             new Drawable<>(Quantities.SHARE),
             "0%",
-            "Share of packets that others overtake; what follows in their connection waits for them.");
+            "Share of packets that are overtaken; later data of their connection waits for them.");
     public static final SchemaKey<Latency> REORDER_BY = defaulted(
-            "reorder_by", new Drawable<>(Quantities.DELAY), "10ms", "How late each of those is.");
+            "reorder_by",
+            new Drawable<>(Quantities.DELAY),
+            "10ms",
+            "Delay of each overtaken packet.");
     public static final SchemaKey<Double> DUPLICATE = defaulted(
             "duplicate",
             new Drawable<>(Quantities.SHARE),
@@ -239,11 +255,13 @@ public final class VerbKeys {
             "undetected",
             new Drawable<>(Quantities.SHARE),
             "0.0015%",
-            "Share of the damaged packets that a checksum misses, one in 65,536 for its 16 bits. "
-                    + "TLS finds them, and ends the connection of two nodes.");
+            "Share of the damaged packets that the checksum misses; a 16-bit checksum"
+                    + " misses one in 65,536. TLS detects them and closes the connection between"
+                    + " the two nodes.");
     public static final VerbShape SLOW_NETWORK = VerbShape.of(
             NetworkFault.SlowNetwork.FACTS,
-            "Makes links slow, lossy or narrow, or has them reorder, duplicate or corrupt packets; both ways.",
+            "Makes links slow, lossy or narrow, or makes them reorder, duplicate or"
+                    + " corrupt packets, in both directions.",
             FROM,
             OTHER_SIDE,
             EXTRA,
@@ -259,18 +277,20 @@ public final class VerbKeys {
     public static final SchemaKey<String> STEP = optional(
             "step",
             Names.STEP_ID,
-            "Id of the step whose fault ends; nodes that it has killed or stopped start, and the heal is over when they are up, or when a fault without 'for' or another step keeps them from it. By default all that is named above ends, and killed nodes stay down.");
+            "Id of the step whose fault ends. Nodes that it killed or stopped are"
+                    + " started. The heal is complete when they are up, or when a fault without"
+                    + " 'for' or another step prevents that. Without an id, all faults of the kinds"
+                    + " named above end, and killed nodes stay down.");
     public static final VerbShape HEAL = VerbShape.withShorthand(
             Remedy.Heal.FACTS,
             "Ends faults of network, disk, processor and clock, and pauses.",
             STEP);
 
     public static final SchemaKey<String> VIRTUAL_CLUSTER = defaulted(
-            "virtual_cluster", Names.VIRTUAL_CLUSTER, "main", "Virtual cluster it acts on.");
+            "virtual_cluster", Names.VIRTUAL_CLUSTER, "main", "The target virtual cluster.");
     public static final VerbShape CRASH_SQL_SERVER = VerbShape.of(
             ProcessVerb.CrashSqlServer.FACTS,
-            "Makes the SQL server of one virtual cluster on a node fail; its supervisor starts it "
-                    + "again.",
+            "Crashes the SQL server of one virtual cluster on a node; its supervisor restarts it.",
             NODE,
             VIRTUAL_CLUSTER);
 
@@ -310,10 +330,11 @@ public final class VerbKeys {
             "virtual_cluster",
             Names.VIRTUAL_CLUSTER,
             "system",
-            "Virtual cluster it connects to: system or an application's.");
+            "Virtual cluster to connect to: system or an application's.");
     public static final VerbShape SET_SETTING = VerbShape.of(
             AdminVerb.SetSetting.FACTS,
-            "Sets a cluster setting (SET CLUSTER SETTING). If the node that is asked dies first, another one is.",
+            "Sets a cluster setting (SET CLUSTER SETTING). If the node dies first, the"
+                    + " statement is sent to another one.",
             SETTING,
             VALUE,
             SQL_CLUSTER,
@@ -324,46 +345,52 @@ public final class VerbKeys {
     public static final SchemaKey<List<List<String>>> ROWS = optional(
             "rows",
             ListShape.of(ListShape.oneOrMore(Names.TEXT), 0),
-            "Rows it has to give, in order, as psql shows them, but true and false in full; the run fails otherwise.");
+            "Expected rows, in order, formatted as psql shows them but with true and"
+                    + " false spelled out. Other rows fail the run.");
     public static final VerbShape SQL = VerbShape.withShorthand(
             AdminVerb.Sql.FACTS,
-            "Runs a statement in an administrator's own session, which ends with it: BEGIN, or SET of a session variable, fails the run. If its node dies first, it is not sent again: it may have been carried out.",
+            "Runs one statement in a separate administrator session, which ends with it;"
+                    + " BEGIN or the SET of a session variable therefore fails the run. If the node"
+                    + " dies first, the statement is not retried, because it may have been"
+                    + " executed.",
             STATEMENT,
             SQL_CLUSTER,
             ROWS,
             EXPECT_ERROR);
 
     public static final SchemaKey<RangeRef> RANGE =
-            required("range", new Drawable<>(TargetText.RANGE), "Range it acts on.");
+            required("range", new Drawable<>(TargetText.RANGE), "The target range.");
     public static final SchemaKey<Target> TO_NODE =
-            required("to", new Drawable<>(TargetText.TARGET), "Node that shall have it.");
+            required("to", new Drawable<>(TargetText.TARGET), "The node that receives it.");
     public static final VerbShape TRANSFER_LEASE = VerbShape.of(
             AdminVerb.TransferLease.FACTS,
-            "Asks a leaseholder to hand its lease to another node, which must not lag or drain.",
+            "Asks a leaseholder to transfer its lease to another node, which must not be"
+                    + " lagging or draining.",
             RANGE,
             TO_NODE);
     public static final VerbShape TRANSFER_LEADERSHIP = VerbShape.of(
             AdminVerb.TransferLeadership.FACTS,
-            "Asks a Raft leader to hand leadership to another node; the lease stays. Leadership follows the lease, so a leader that has it refuses.",
+            "Asks a Raft leader to transfer leadership to another node; the lease stays."
+                    + " Leadership follows the lease, so a leader that holds the lease refuses.",
             RANGE,
             TO_NODE);
 
     public static final SchemaKey<String> LOAD =
-            required("load", Names.NAME_TYPE, "Load whose clients it is about.");
+            required("load", Names.NAME_TYPE, "The load whose clients are affected.");
     public static final VerbShape PAUSE_CLIENTS = VerbShape.withShorthand(
             ClientFault.PauseClients.FACTS,
-            "The clients of a load stand still amid what they do; answers to them wait.",
+            "Suspends the clients of a load in the middle of their operations; their answers wait.",
             LOAD);
     public static final VerbShape CONNECTION_STORM = VerbShape.withShorthand(
             ClientFault.ConnectionStorm.FACTS,
-            "All clients of a load give up their connections at once and log in anew, as when their "
-                    + "application restarts.",
+            "All clients of a load close their connections at once and log in again, as"
+                    + " when their application restarts.",
             LOAD);
     public static final VerbShape ABANDON_TRANSACTION = VerbShape.of(
             ProcessVerb.AbandonTransaction.FACTS,
-            "A client begins a transaction, runs a statement in it, and is never heard of again. Its "
-                    + "session ends when the server has had enough: idle_in_transaction_session_"
-                    + "timeout, or a drain's limit.",
+            "A client begins a transaction, runs one statement and then stays silent. Its"
+                    + " session ends with idle_in_transaction_session_timeout, or at a drain's time"
+                    + " limit.",
             NODE,
             VIRTUAL_CLUSTER,
             STATEMENT);
@@ -372,17 +399,17 @@ public final class VerbKeys {
             "against",
             Names.VIRTUAL_CLUSTER,
             "system",
-            "Whose keys it wants: another virtual cluster's, or the system's.");
+            "The owner of the requested keys: another virtual cluster, or the system.");
     public static final VerbShape HOSTILE_CLIENT = VerbShape.of(
             ProcessVerb.HostileClient.FACTS,
-            "Somebody on a node sends requests of every kind in the name of one virtual cluster for "
-                    + "keys of another. All have to be refused: one that is answered ends the run.",
+            "A client on a node sends requests of every kind, as one virtual cluster, for"
+                    + " the keys of another. All must be refused; an answer ends the run.",
             NODE,
             VIRTUAL_CLUSTER,
             AGAINST);
 
     public static final SchemaKey<String> MARK_NAME =
-            required("name", Names.NAME_TYPE, "What the instant is called.");
+            required("name", Names.NAME_TYPE, "Name of the instant.");
     public static final VerbShape MARK = VerbShape.withShorthand(
             MarkVerb.FACTS,
             "Names an instant and does nothing else. With the key 'from' all seeds share one run "

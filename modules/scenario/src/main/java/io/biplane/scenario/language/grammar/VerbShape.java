@@ -21,7 +21,7 @@ public record VerbShape(VerbFacts facts, SectionShape section) {
     static final SchemaKey<List<Target>> NODE = SchemaKey.required(
             "node",
             ListShape.oneOrMore(new Drawable<>(TargetText.TARGET)),
-            "Node or nodes it acts on.");
+            "The target node or nodes.");
 
     /** A verb whose keys are all written out. */
     static VerbShape of(VerbFacts facts, String doc, SchemaKey<?>... keys) {

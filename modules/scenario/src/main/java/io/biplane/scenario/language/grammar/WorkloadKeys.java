@@ -24,26 +24,26 @@ public final class WorkloadKeys {
             "span_percent",
             new Drawable<>(Quantities.PERCENT),
             "0",
-            "Share of queries that count all rows, which nodes work on together, in percent (kv).");
+            "Percentage of queries that count all rows, as a distributed query (kv).");
     public static final SchemaKey<Integer> STATEMENTS = defaulted(
             "statements",
             new Drawable<>(Quantities.count("statement-count", 1, 10_000)),
             "1",
-            "Distinct statements the reads are made with; applications have hundreds, which gateways plan and keep"
-                    + " statistics of (kv).");
+            "Number of distinct read statements. Applications have hundreds, and gateways"
+                    + " plan each and keep statistics for it (kv).");
     public static final SchemaKey<Integer> KEYS = defaulted(
             "keys",
             new Drawable<>(Quantities.count("key-count", 1, 10_000_000)),
             "1000",
-            "Distinct keys, scattered over the ranges; one not written yet reads as"
-                    + " nothing (kv).");
+            "Number of distinct keys, spread over the ranges; an unwritten key returns no row (kv).");
     public static final SchemaKey<Integer> VALUE_BYTES =
             defaulted("value_size", Quantities.BYTES, "64B", "Size of a written value (kv).");
     public static final SchemaKey<Integer> ACCOUNTS = defaulted(
             "accounts",
             new Drawable<>(Quantities.count("account-count", 2, 1_000_000)),
             "100",
-            "Accounts. All lie in the middle range of the table, as a transfer keeps to one (bank).");
+            "Number of accounts. All are in the middle range of the table, because a"
+                    + " transfer must stay within one range (bank).");
     public static final SchemaKey<Integer> MAX_TRANSFER = defaulted(
             "max_transfer",
             new Drawable<>(Quantities.count("transfer-amount", 1, 1_000_000_000)),
@@ -54,43 +54,47 @@ public final class WorkloadKeys {
             "rows",
             new Drawable<>(Quantities.count("row-count", 2, 10_000)),
             "20",
-            "Distinct primary keys that clients insert, change and delete; the fewer, the more they"
-                    + " meet (records).");
+            "Number of distinct primary keys that clients insert, update and delete;"
+                    + " fewer keys mean more contention (records).");
     public static final SchemaKey<Boolean> SECONDARY_INDEX = defaulted(
             "secondary_index",
             Names.BOOLEAN,
             "true",
-            "Whether the table has an index beside its primary key. All rows lie in its last range then, as a"
-                    + " row and its index entries have to lie in one; without, they are spread evenly over"
-                    + " the ranges (records).");
+            "Whether the table has a secondary index. If so, all rows are in its last"
+                    + " range, because a row and its index entries must share a range; otherwise"
+                    + " they are spread evenly over the ranges (records).");
     public static final SchemaKey<Integer> SCHEMA_CHANGE_PERCENT = defaulted(
             "schema_change_percent",
             new Drawable<>(Quantities.PERCENT),
             "0",
-            "Share of operations that change the table: one without rows and with other columns takes"
-                    + " its place, or its index is dropped or made, in percent (records)."
-                    + " That the table is missing meanwhile is an answer, and no error.");
+            "Percentage of operations that change the schema: they replace the table with"
+                    + " an empty one that has other columns, or drop or create its index (records)."
+                    + " A missing table during the change counts as an answer, not as an error.");
     public static final SchemaKey<Integer> LISTS = defaulted(
             "lists",
             new Drawable<>(Quantities.count("list-count", 1, 10_000)),
             "8",
-            "Lists that transactions read and append to, one row each. Half of them have keys below zero, which is"
-                    + " another range where the table has an even number; what writes keeps to one half (append).");
+            "Number of lists that transactions read and append to, one row each. Half of"
+                    + " them have negative keys, which are in another range if the table has an"
+                    + " even number of ranges; a transaction that writes stays within one half"
+                    + " (append).");
     public static final SchemaKey<Integer> MAX_TXN_LENGTH = defaulted(
             "max_txn_length",
             new Drawable<>(Quantities.count("txn-length", 1, 100)),
             "4",
-            "Statements of a transaction at most, without BEGIN and COMMIT (append).");
+            "Maximum number of statements per transaction, without BEGIN and COMMIT (append).");
     public static final SchemaKey<Integer> MAX_WRITES_PER_KEY = defaulted(
             "max_writes_per_key",
             new Drawable<>(Quantities.count("writes", 1, 1_000_000)),
             "256",
-            "About so many appends a list gets; then clients go on with new lists, as each read has a whole one. Each client has a transaction on them at least, so that many clients make them longer (append).");
+            "Approximate number of appends per list. Clients then move to new lists,"
+                    + " because each read returns a whole list. Each client runs at least one"
+                    + " transaction on a list, so many clients make lists longer (append).");
     public static final SchemaKey<Latency.Uniform> THINK = defaulted(
             "think",
             Quantities.LATENCY,
             "0ms",
-            "Time a client takes between two statements of a transaction (append).");
+            "Time that a client waits between two statements of a transaction (append).");
 
     /** All of them, in the order of the reference. */
     static final List<SchemaKey<?>> ALL = List.of(

@@ -76,7 +76,7 @@ public final class Listing {
         }
         rows.add(new Row(
                 "<load>.<operation>.<metric>",
-                "the same of one kind of operation, as kv.write.p99"));
+                "the same for one kind of operation, such as kv.write.p99"));
         rows.add(new Row("duration", "how long the step of 'during <step>' took"));
         rows.add(new Row("count(<kind>)", "state changes of a kind, as count(kv.redirect)"));
         return rows;

@@ -62,7 +62,8 @@ public final class ReferencePage {
 
     private void verbs() {
         out.append("## Verbs\n\n");
-        out.append("Verbs with a * may stand with their first key's value alone: `kill: n3`.");
+        out.append(
+                "A verb marked with * can take the value of its first key directly: `kill: n3`.");
         out.append(" Verbs marked *lasting* take `for`.\n\n");
         for (VerbShape verb : VerbKeys.VERBS) {
             out.append("### `").append(verb.word()).append('`');

@@ -131,7 +131,7 @@ public final class ReadContext {
     /** An expectation is for a value of a key of which {@code compare} has one other. */
     public void passOver(SourcePosition expectation, String label) {
         passedOver.add(new Note(
-                expectation, "this is not judged: 'compare' has no variant '" + label + "'"));
+                expectation, "this is not checked: 'compare' has no variant '" + label + "'"));
     }
 
     /** A note of each. */

@@ -95,7 +95,8 @@ public final class ConditionText {
                 if (node instanceof Target.Group group
                         && group.kind() == Target.GroupKind.ANY_MINORITY) {
                     throw BadValue.meaning(
-                            "any_minority is drawn for a verb, and has no state; name the nodes, or write any_node");
+                            "any_minority is chosen at random for a verb, and has no state; name the"
+                                    + " nodes, or write any_node");
                 }
                 if (node instanceof Target.OfRange role
                         && role.role() != Target.RangeRole.LEASEHOLDER

@@ -18,7 +18,7 @@ public final class LineageText {
     /** A seed, and the time until which it draws. */
     public static final ScalarType<Fork> SPLICE = ScalarType.text(
             "splice",
-            "a seed and the time until which it draws, such as 17@12.5s",
+            "a seed and the time until which it decides, such as 17@12.5s",
             "17@12.5s",
             SEED + "@" + DurationText.PATTERN,
             (text, position) -> splice(text));
@@ -52,7 +52,7 @@ public final class LineageText {
         return IntStream.range(1, splices.size())
                 .filter(i -> splices.get(i).atNanos() <= splices.get(i - 1).atNanos())
                 .mapToObj(i -> Lineage.text(splices.get(i)) + " ends no later than "
-                        + Lineage.text(splices.get(i - 1)) + ", which draws before it")
+                        + Lineage.text(splices.get(i - 1)) + ", which decides before it")
                 .findFirst();
     }
 
@@ -60,7 +60,7 @@ public final class LineageText {
         int at = text.indexOf('@');
         if (at < 0) {
             throw BadValue.shape(
-                    "'" + text + "' does not say until when that seed draws", "17@12.5s");
+                    "'" + text + "' does not say until when that seed decides", "17@12.5s");
         }
         return new Fork(DurationText.parse(text.substring(at + 1)), seed(text.substring(0, at)));
     }

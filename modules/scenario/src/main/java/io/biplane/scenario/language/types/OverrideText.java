@@ -18,14 +18,16 @@ public final class OverrideText {
 
     private static final String PATTERN = GROUPS.replaceAll("\\?<[a-z]+>", "");
     private static final String REMEDY =
-            "tcp.n1-n2/17=1 is a value for one draw of a stream, tcp.n1-n2@4s/0=1 for its first from a time on,"
-                    + " network.n1-n2/40-60=90% one for a stretch, buggify=0 one for all draws of all streams"
-                    + " that begin so; 'biplane replay --decisions all' lists a run's";
+            "tcp.n1-n2/17=1 overrides one random choice of a stream, tcp.n1-n2@4s/0=1 its"
+                    + " first choice after a time, network.n1-n2/40-60=90% a range of choices, and"
+                    + " buggify=0 all choices of all streams with that prefix; 'biplane replay"
+                    + " --decisions all' lists a run's choices";
 
     /** Its type. */
     public static final ScalarType<DrawOverride> TYPE = ScalarType.text(
             "decision",
-            "a value for draws, such as tcp.n1-n2/17=1, network.n1-n2/40-60=90% or buggify=0",
+            "an override of random choices, such as tcp.n1-n2/17=1,"
+                    + " network.n1-n2/40-60=90% or buggify=0",
             "tcp.n1-n2/17=1",
             PATTERN,
             (text, position) -> parse(text));
@@ -37,7 +39,7 @@ public final class OverrideText {
     private static DrawOverride parse(String text) throws BadValue {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {
-            throw BadValue.shape("'" + text + "' gives no draw a value", REMEDY);
+            throw BadValue.shape("'" + text + "' is not an override of a random choice", REMEDY);
         }
         String streams = form.group("streams");
         OptionalLong from = form.group("from") == null
@@ -63,7 +65,8 @@ public final class OverrideText {
         try {
             return new DrawOverride.Exact(Long.parseLong(number));
         } catch (NumberFormatException tooLong) {
-            throw BadValue.shape("no draw can be " + number, "100% is the greatest value of each");
+            throw BadValue.shape(
+                    "no random choice can be " + number, "100% is the greatest value of each");
         }
     }
 }

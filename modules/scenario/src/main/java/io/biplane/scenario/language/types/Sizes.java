@@ -25,7 +25,7 @@ public final class Sizes {
     /** Bytes a second, at least 1. */
     public static final ScalarType<Long> BANDWIDTH = ScalarType.text(
                     "bandwidth",
-                    "bytes a second above 0, such as 125MiB/s",
+                    "bytes per second above 0, such as 125MiB/s",
                     "125MiB/s",
                     NUMBER_AND_UNIT + "/s",
                     (text, mark) -> bytes(
