@@ -57,7 +57,7 @@ record ActorTrial(TestName test, TestBody body, Claims claims, long seed) {
         Ended told = logged(
                 Decisions.replaying(stream -> true, mildest),
                 folder.get().resolve("mildest.txt"),
-                "What happened, with every draw as mild as the failure allows");
+                "What happened, with the mildest random choices that still fail");
         // A test that depends on more than its seed may hold by now.
         return told.result().isBroken()
                 ? told.result().with(otherWords(whole, told) + "\nof the whole seed  " + all)

@@ -88,8 +88,8 @@ public final class BiplaneExtension
                 .toList();
         if (!others.isEmpty()) {
             OrphanedSeeds.tell(
-                    plan.test() + " has @Seed, so its kept seeds " + others + " do not run;"
-                            + " take that off, or delete them",
+                    plan.test() + " has @Seed, so its saved seeds " + others
+                            + " do not run; remove @Seed, or delete the seeds",
                     context);
         }
     }

@@ -23,24 +23,24 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A test that runs with many seeds, each in a simulated cluster of its own.
+ * A test that runs with many seeds, each in its own simulated cluster.
  *
- * <p>Constructor, {@code @BeforeEach}, test and {@code @AfterEach} may have parameters of the types
- * {@link Cluster}, {@link VirtualCluster}, {@link Sql}, {@link Chaos}, {@link Load},
- * {@link History}, {@link SimClock} and {@link SimRandom}, which draws from the seed. A test with a
- * {@link Simulation} has no cluster: it boots actors of its own on simulated machines, which take
- * their messages in a drawn order. Each seed has an instance of the class of its own. JUnit makes
- * one more, outside any run, so a constructor only keeps what it is given.
+ * <p>The constructor, {@code @BeforeEach}, the test and {@code @AfterEach} may have parameters of
+ * the types {@link Cluster}, {@link VirtualCluster}, {@link Sql}, {@link Chaos}, {@link Load},
+ * {@link History}, {@link SimClock} and {@link SimRandom}, which is seeded from the run. A test
+ * with a {@link Simulation} parameter has no cluster: it starts its own actors on simulated
+ * machines, which process their messages in a random order. Each seed gets a new instance of the
+ * class. JUnit creates one more outside any run, so a constructor must only store its arguments.
  *
- * <p>A seed fails when the test throws, or when something that always has to hold did not: nothing
- * acknowledged is lost, no answer is out of order, Raft and leases are safe. Of each kind of
- * failure one seed is shown, runs again with a full report, and is kept in
- * {@code src/test/biplane}, so that it runs from then on, whatever the number of seeds. A seed
- * whose assumption does not hold is skipped. Each test has the tag {@code biplane}.
+ * <p>A seed fails if the test throws or an invariant is violated: no acknowledged write is lost, no
+ * answer is out of order, and Raft and leases are safe. For each kind of failure, one seed is
+ * reported, rerun with a full report, and saved in {@code src/test/biplane}. Saved seeds always
+ * run, whatever the number of seeds. A seed whose assumption fails is skipped. Each test has the
+ * tag {@code biplane}.
  *
- * <p>In {@code junit-platform.properties} or as system properties: {@code biplane.seed} runs one
- * seed alone, {@code biplane.seeds} another number of them, {@code biplane.jobs} several at a time,
- * {@code biplane.out} is where reports go.
+ * <p>Set these in {@code junit-platform.properties} or as system properties: {@code biplane.seed}
+ * runs a single seed, {@code biplane.seeds} sets the number of seeds, {@code biplane.jobs} runs
+ * several in parallel, and {@code biplane.out} names the folder for reports.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -50,12 +50,13 @@ import java.lang.annotation.Target;
 @Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(BiplaneExtension.class)
 public @interface BiplaneTest {
-    /** How many seeds, from 1 on; at least 1. */
+    /** Number of seeds, starting with seed 1; at least 1. */
     int seeds() default TestPlan.SEEDS_DEFAULT;
 
     /**
-     * Real time after which no further seed begins: {@code 30s}. A test whose budget ends before
-     * its seeds do fails. Empty: none, so that results do not depend on the machine.
+     * Real time after which no further seed starts, such as {@code 30s}. The test fails if the
+     * budget ends before all seeds have run. Empty means no limit, so that results do not depend on
+     * the machine.
      */
     String budget() default "";
 }

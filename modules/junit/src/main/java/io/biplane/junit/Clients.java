@@ -13,30 +13,31 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What the clients of a test do, in place of the reads and writes that it has without this. A
- * scenario file names such classes itself, by {@code workload: shop.TicketSales} and {@code always:
+ * The workload of a test's clients, in place of the default reads and writes. A scenario file names
+ * such classes itself, with {@code workload: shop.TicketSales} and {@code always:
  * [shop.SoldOnce(tickets)]}.
  *
- * <p>The load is called as the class: {@code TicketSales} is {@code ticket-sales}, and its first
- * table is {@code main.ticket-sales} to steps, whatever it is called in SQL.
+ * <p>The load is named after the class: {@code TicketSales} becomes {@code ticket-sales}. Steps
+ * refer to its first table as {@code main.ticket-sales}, whatever its SQL name is.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @ExtendWith(OtherTests.class)
 public @interface Clients {
-    /** What each client does next. It has a constructor without parameters. */
+    /** The workload. It needs a constructor without parameters. */
     Class<? extends Workload> value();
 
-    /** What has to hold of all that the clients saw. Each has a constructor without parameters. */
+    /** Checkers of the clients' history. Each needs a constructor without parameters. */
     Class<? extends HistoryChecker>[] checkers() default {};
 
-    /** How many clients, each with a connection; at least 1. */
+    /** Number of clients, each with one connection; at least 1. */
     int count() default 8;
 
     /**
-     * Operations that are due over all clients, whatever the answers: {@code 50/s}. Empty: each
-     * client goes on when it has its answer and has thought for {@link Workload#pause}.
+     * Rate at which operations are due over all clients, regardless of answers, such as
+     * {@code 50/s}. If empty, each client sends its next operation after the answer and
+     * {@link Workload#pause}.
      */
     String rate() default "50/s";
 }

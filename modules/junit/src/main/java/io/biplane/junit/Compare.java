@@ -11,8 +11,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs each seed once for each value of a key of the scenario, with all else that its file and the
- * annotations around it compare; all have to hold.
+ * Runs each seed once per value of a scenario key, combined with everything else that the file and
+ * enclosing annotations compare. All variants must pass.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,31 +11,30 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A test that shows a known bug: it fails when none of its seeds does.
+ * Marks a test that reproduces a known bug. The test fails if none of its seeds does.
  *
- * <p>What its seeds show is reported as skipped, with the message that a failure has, and no seed
- * is kept. A seed that is asked for by {@code -Dbiplane.seed} fails as any other does, so that the
- * bug can be looked at.
+ * <p>A failing seed is reported as skipped, with the failure's message, and is not saved. A seed
+ * selected with {@code -Dbiplane.seed} fails normally, so that the bug can be examined.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @ExtendWith(OtherTests.class)
 public @interface ExpectedToFail {
-    /** Which bug it is: what would be written into an issue's title. */
+    /** A short description of the bug, like the title of an issue. */
     String value();
 
     /**
-     * What the test throws when it shows the bug. A check or an invariant that is broken shows it
-     * too; any other exception is a failure as in any test, also one of a workload or a checker; so
-     * is a statement that is refused.
+     * The exception that the bug causes in the test. A failed check or invariant also counts as the
+     * bug. Any other exception fails the test, including one from a workload or a checker, and so
+     * does a refused statement.
      */
     Class<? extends Throwable> throwing() default AssertionError.class;
 
     /**
-     * Words that the failure has, so that no other one passes for it: the name of a check, or some
-     * of an assertion's message. Whatever else is wrong with the run, a check, a bound or another
-     * assertion, has to have one of them too. None: any.
+     * Texts that identify the expected failure, such as the name of a check or a part of an
+     * assertion's message. Every failed check, bound and assertion of the run must contain one of
+     * them. If empty, any failure matches.
      */
     String[] saying() default {};
 }

@@ -104,7 +104,7 @@ final class FailureText {
         List<String> drawn =
                 plan.test().isWithoutClusters() ? List.of() : plan.file().drawnBy(failed.seed());
         if (!drawn.isEmpty()) {
-            text.append("\nthe swarm has drawn ").append(String.join(", ", drawn));
+            text.append("\nthe swarm chose ").append(String.join(", ", drawn));
         }
         about.forEach(line -> text.append("\n").append(line));
         text.append("\n").append(failed.detail());

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Lets a method, constructor or class use the real clock, or real threads, which a
- * {@link BiplaneTest} is refused for otherwise: it would not be the same each time.
+ * Allows a method, constructor or class to use the real clock or real threads. Otherwise a
+ * {@link BiplaneTest} that uses them is rejected, because its runs would not be repeatable.
  */
 @Target({ElementType.METHOD, ElementType.CONSTRUCTOR, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,11 +11,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The scenario file that says what is simulated and what has to hold. Its timeline goes on beside
- * the test; when the test returns, the run goes on to the file's horizon.
+ * The scenario file that defines the simulation and its expectations. Its timeline runs alongside
+ * the test. When the test returns, the run continues to the file's horizon.
  *
- * <p>Without it there is a cluster of three nodes with a virtual cluster {@code main}, whose table
- * {@code kv} is read and written by 8 clients, 50 times a second.
+ * <p>The default is a cluster of three nodes with a virtual cluster {@code main}, whose table
+ * {@code kv} is read and written by 8 clients at 50 operations per second.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -23,11 +23,11 @@ import java.lang.annotation.Target;
 @ExtendWith(OtherTests.class)
 public @interface Scenario {
     /**
-     * Path from the project's folder, else a resource of the class path; empty for that of the
-     * class, with what that sets, or else for what a test without a file has.
+     * A path relative to the project's folder, or else a class path resource. If empty, the class's
+     * scenario and its overrides apply, or else the default scenario.
      */
     String value() default "";
 
-    /** Values that go before the file's: {@code clusters.east.version=24.3}. */
+    /** Overrides of the file's values, such as {@code clusters.east.version=24.3}. */
     String[] set() default {};
 }

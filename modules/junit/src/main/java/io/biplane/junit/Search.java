@@ -110,7 +110,7 @@ final class Search {
             Found first = untold.get(0);
             throw failure(FailureText.replay(plan.test(), first.seed()) + "\nseed " + first.seed()
                     + ": " + first.kind() + "\nseeds that failed: " + untold.size()
-                    + "; run the whole test for their stories");
+                    + "; run the whole test to see their summaries");
         }
     }
 
@@ -136,8 +136,8 @@ final class Search {
         if (results.size() < plan.seeds()) {
             throw failure(String.format(
                     java.util.Locale.ROOT,
-                    "ran out: the budget ended after %d of %d seeds, of which this machine runs"
-                            + " %.2f a second; give it more time, or fewer seeds",
+                    "ran out: the budget ended after %d of %d seeds (this machine runs %.2f per"
+                            + " second); raise the budget, or use fewer seeds",
                     results.size(),
                     plan.seeds(),
                     results.size() / (tookNanos / NANOS_PER_SECOND)));
@@ -166,12 +166,12 @@ final class Search {
     void refuseWhatShowsNothing(List<TrialResult> results) {
         skippedVariants.addAll(claims.skippedBy(results.size()));
         plan.knownBug().ifPresent(bug -> {
-            throw failure("none of " + results.size() + " seeds shows what is expected to fail: "
+            throw failure("none of " + results.size() + " seeds shows the expected failure: "
                     + bug.value()
-                    + "; take @ExpectedToFail off if that is mended, else "
+                    + "; remove @ExpectedToFail if the bug is fixed, or else "
                     + (plan.range().isPinned()
-                            ? "take @Seed off, to look for another seed"
-                            : "give it more seeds"));
+                            ? "remove @Seed to search for another seed"
+                            : "use more seeds"));
         });
         List<String> never = claims.neverTrue();
         if (!never.isEmpty()) {
@@ -179,9 +179,10 @@ final class Search {
                     + String.join(", and with none ", never));
         }
         if (results.stream().allMatch(one -> one.verdict() == SwarmRun.Verdict.VACUOUS)) {
-            throw failure("vacuous: with no seed an operation was acknowledged and a fault of the"
-                    + " scenario took effect; a scenario without a load needs a statement of the test"
-                    + " that is answered, in each variant");
+            throw failure(
+                    "vacuous: no seed had both an acknowledged operation and a fault that took"
+                            + " effect; in a scenario without a load, a statement of the test must be"
+                            + " answered in each variant");
         }
         results.stream()
                 .filter(one -> one.verdict() == SwarmRun.Verdict.RAN_OUT)

@@ -11,14 +11,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a {@link BiplaneTest} with this seed alone, as {@code -Dbiplane.seed} does, but it has to
- * show all that seeds together have to. Beside {@code seeds} or {@code budget} it is refused.
+ * Runs a {@link BiplaneTest} with only this seed. Unlike with {@code -Dbiplane.seed}, the seed must
+ * reach all the coverage that is required of the seeds together. It cannot be combined with
+ * {@code seeds} or {@code budget}.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @ExtendWith(OtherTests.class)
 public @interface Seed {
-    /** The seed, from 0 on. */
+    /** The seed; 0 or more. */
     long value();
 }

@@ -124,22 +124,23 @@ record SeedInvocation(
                     + folder.resolve("report.html"));
         }
         if (!expected.isEmpty()) {
-            throw new AssertionFailedError(
-                    replay + "\nseed " + seed + " failed in the search ("
-                            + expected + ") and holds when it runs again: the"
-                            + " test depends on something else than its seed, such as static state, or"
-                            + " chance and real time in a library: Akka's group routers, back-off and limits of restarts");
+            throw new AssertionFailedError(replay + "\nseed " + seed + " failed in the search ("
+                    + expected
+                    + ") but passes when it runs again: the test depends on something other than"
+                    + " its seed, such as static state, or randomness and real time in a library"
+                    + " (Akka's group routers, back-off and restart limits)");
         }
         result.skipped().ifPresent(assumption -> {
             throw assumption;
         });
         List<String> lacking = run.course().lacks(wanted.part());
         if (!lacking.isEmpty()) {
-            throw new AssertionFailedError(replay + "\nseed " + seed + " holds, but shows nothing: "
-                    + String.join(", ", lacking)
-                    + " of biplane.only did not take place. If the test has"
-                    + " changed, run the whole seed:\n"
-                    + FailureText.replay(plan.test(), seed, Part.WHOLE));
+            throw new AssertionFailedError(
+                    replay + "\nseed " + seed + " passes, but tests nothing: "
+                            + String.join(", ", lacking)
+                            + " of biplane.only did not take place. If the test has"
+                            + " changed, run the whole seed:\n"
+                            + FailureText.replay(plan.test(), seed, Part.WHOLE));
         }
         alone.ifPresent(search -> search.refuseWhatShowsNothing(List.of(result)));
     }
@@ -161,24 +162,24 @@ record SeedInvocation(
     private String notKept(TrialResult failed) {
         return why.isEmpty() || !plan.keeps(failed) || plan.corpus().seeds().contains(wanted.seed())
                 ? ""
-                : "\nThe seed is not kept: " + plan.corpus().file() + " cannot be written.\n";
+                : "\nThe seed is not saved: " + plan.corpus().file() + " cannot be written.\n";
     }
 
     private String notTheKnownBug(TrialResult failed) {
         Optional<ExpectedToFail> unsaid = plan.knownBug().filter(bug -> !failed.says(bug));
         if (unsaid.isPresent()) {
             return "\nThis is not what @ExpectedToFail expects: it does not say '"
-                    + String.join("' or '", unsaid.get().saying()) + "' of all that is broken.\n";
+                    + String.join("' or '", unsaid.get().saying()) + "' for every failure.\n";
         }
         if (plan.knownBug().filter(bug -> !failed.shows(bug)).isEmpty()) {
             return "";
         }
-        return "\nThis is not what @ExpectedToFail expects. Mend the test"
+        return "\nThis is not what @ExpectedToFail expects. Fix the test"
                 + plan.knownBug()
                         .flatMap(failed::unexpected)
                         .filter(thrown ->
                                 !failed.hasMistake() && !(thrown instanceof AssertionError))
-                        .map(thrown -> "; if it is the bug, say throwing = "
+                        .map(thrown -> "; if this exception is the bug, add throwing = "
                                 + thrown.getClass().getSimpleName() + ".class\n")
                         .orElse(".\n");
     }

@@ -70,7 +70,7 @@ final class Shrinking {
     private int runs;
 
     /** Why there is no smaller one, if there is none. */
-    private String verdict = "nothing of it can be left out";
+    private String verdict = "the run cannot be made smaller";
 
     /** @param whole the run that failed */
     Shrinking(TestPlan plan, Trial trial, Run whole) {
@@ -101,8 +101,8 @@ final class Shrinking {
         boolean needsSteps = known.steps().filter(steps -> !steps.isEmpty()).isPresent()
                 && plan.corpus().isKeptFor(seed, whole.result().kind());
         if (!needsSteps && !isOver.getAsBoolean() && failsWithoutSteps()) {
-            verdict = "nothing is left out: the test fails there without any step too, so it waits"
-                    + " for what they do, or does not depend on them";
+            verdict = "not shrunk: the test also fails without any step, so it waits for the steps'"
+                    + " effect or does not depend on them";
             plan.corpus().keepOnly(seed, "");
             return Part.WHOLE;
         }
@@ -110,7 +110,7 @@ final class Shrinking {
                         this::failing, whole.course(), whole.removable(), premises(), isOver)
                 .shrink(known);
         if (isOver.getAsBoolean()) {
-            verdict = "nothing smaller was found before the budget, or biplane.shrink, was used up";
+            verdict = "no smaller run was found before the budget or biplane.shrink was used up";
         }
         plan.corpus().keepOnly(seed, smallest.toString());
         return smallest;
@@ -201,15 +201,15 @@ final class Shrinking {
             lines.add("the whole run: "
                     + FailureText.replay(plan.test(), whole.result().seed()));
         }
-        others.forEach((kind, part) -> lines.add("met on the way: " + kind + "; "
-                + FailureText.replay(plan.test(), whole.result().seed(), part)));
+        others.forEach((kind, part) -> lines.add("other failures found while shrinking: " + kind
+                + "; " + FailureText.replay(plan.test(), whole.result().seed(), part)));
         return lines;
     }
 
     /** Says that a smaller run failed once, and not again. */
     List<String> unsure() {
-        return List.of("some of it failed alone, and held when it ran again: the test depends on"
-                + " something else than its seed, such as static state");
+        return List.of("a smaller run failed once and passed when it ran again: the test depends on"
+                + " something other than its seed, such as static state");
     }
 
     private static String counted(int count, String what) {

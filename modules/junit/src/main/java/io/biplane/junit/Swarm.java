@@ -11,8 +11,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Each seed draws which faults of the scenario it has, how often they come and how long they last,
- * and conditions that the file leaves open, as {@code biplane swarm} does.
+ * Lets each seed choose a subset of the scenario's faults, their frequency and duration, and the
+ * conditions that the file leaves open, as {@code biplane swarm} does.
  */
 @Target({ElementType.METHOD, ElementType.TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -132,7 +132,7 @@ record TestPlan(
     private static void refuseBeside(TestName name, Method method, Seed seed) {
         String own = "@Seed(" + seed.value() + ")";
         if (seed.value() < 0) {
-            throw refused(name, own + ": name a whole number from 0 on");
+            throw refused(name, own + ": use a whole number of 0 or more");
         }
         BiplaneTest test = method.getAnnotation(BiplaneTest.class);
         if (test == null) {
@@ -147,8 +147,8 @@ record TestPlan(
                             + (test.budget().isEmpty()
                                     ? "seeds = " + test.seeds()
                                     : "budget = \"" + test.budget() + "\"")
-                            + ") contradict: remove one of the two, or look at the seed by"
-                            + " -Dbiplane.seed=" + seed.value());
+                            + ") conflict: remove one of the two, or run the seed with -Dbiplane.seed="
+                            + seed.value());
         }
     }
 
@@ -157,8 +157,8 @@ record TestPlan(
         if (context.getExecutionMode() == ExecutionMode.CONCURRENT) {
             throw refused(
                     name,
-                    "@BiplaneTest and @Execution(CONCURRENT) contradict: take that off the method;"
-                            + " -Dbiplane.jobs says how many seeds run at a time");
+                    "@BiplaneTest and @Execution(CONCURRENT) conflict: remove @Execution from the"
+                            + " method; -Dbiplane.jobs sets the number of parallel seeds");
         }
     }
 
@@ -167,14 +167,16 @@ record TestPlan(
         ofInstance(type, BeforeAll.class).ifPresent(once -> {
             throw refused(
                     name,
-                    "@BeforeAll " + once.getName() + "() prepares an instance that no seed"
-                            + " has, each has its own: make it static, or a @BeforeEach");
+                    "@BeforeAll " + once.getName()
+                            + "() prepares an instance that no seed uses, because each seed has its own:"
+                            + " make it static, or use @BeforeEach");
         });
         ofInstance(type, AfterAll.class).ifPresent(once -> {
             throw refused(
                     name,
-                    "@AfterAll " + once.getName() + "() looks at an instance that no seed"
-                            + " has, each has its own: make it and its fields static, or an @AfterEach");
+                    "@AfterAll " + once.getName()
+                            + "() reads an instance that no seed uses, because each seed has its own: make"
+                            + " it and its fields static, or use @AfterEach");
         });
     }
 
@@ -195,8 +197,8 @@ record TestPlan(
                     throw refused(
                             name,
                             "@BiplaneTest and @" + written.getSimpleName()
-                                    + " contradict, all cases would keep their seeds in one file:"
-                                    + " write a subclass for each, or vary the scenario by @Compare");
+                                    + " conflict, because all cases would save their seeds in one file: write a"
+                                    + " subclass for each, or vary the scenario with @Compare");
                 });
     }
 
@@ -243,7 +245,7 @@ record TestPlan(
                             name,
                             "@BiplaneTest and @"
                                     + other.substring(other.lastIndexOf('.') + 1)
-                                    + " contradict: remove the second, seeds are repetitions already");
+                                    + " conflict: remove the second, because seeds already repeat the test");
                 });
         long namesakes = AnnotationSupport.findAnnotatedMethods(
                         name.type(), BiplaneTest.class, HierarchyTraversalMode.TOP_DOWN)
@@ -254,7 +256,7 @@ record TestPlan(
         if (namesakes > 1) {
             throw refused(
                     name,
-                    "two tests with @BiplaneTest have this name, and would keep their seeds in one"
+                    "two tests with @BiplaneTest have this name and would save their seeds in one"
                             + " file: rename one");
         }
     }
@@ -262,7 +264,8 @@ record TestPlan(
     private static Optional<Wanted> only(TestName name, Optional<Long> seed, String part) {
         if (seed.isEmpty() && !part.isBlank()) {
             throw refused(
-                    name, "biplane.only is some of one seed's run: name it, -Dbiplane.seed=1");
+                    name,
+                    "biplane.only selects a part of one seed's run: name the seed, such as -Dbiplane.seed=1");
         }
         try {
             return seed.map(one -> new Wanted(one, PartText.parse(part)));

@@ -153,7 +153,7 @@ record TestScenario(
                     throw TestPlan.refused(
                             test,
                             "@Scenario(\"" + path + "\") and @Scenario(\"" + named
-                                    + "\") contradict: name the file on the test itself");
+                                    + "\") conflict: name the file on the test itself");
                 }
                 path = named;
                 distance = scenario.distance();
@@ -224,7 +224,7 @@ record TestScenario(
                     throw TestPlan.refused(
                             test,
                             setting.flag() + " and " + other.setting().flag()
-                                    + " contradict: remove one of the two");
+                                    + " conflict: remove one of the two");
                 }
             }
             changes.add(new Change(by, key, setting));
@@ -259,13 +259,13 @@ record TestScenario(
             if (isSwarming && path.isEmpty()) {
                 throw TestPlan.refused(
                         test,
-                        "@Swarm draws from the faults of a scenario file: name it by @Scenario");
+                        "@Swarm chooses among the faults of a scenario file: name the file with @Scenario");
             }
             if (clients.isPresent() && !path.isEmpty()) {
                 throw TestPlan.refused(
                         test,
-                        "@Clients and @Scenario(\"" + path + "\") contradict: name the class in the"
-                                + " file, by 'workload: "
+                        "@Clients and @Scenario(\"" + path
+                                + "\") conflict: name the class in the file, with 'workload: "
                                 + load.begin().replaceAll(".*workload: |,.*", "") + "'");
             }
             try {
@@ -308,7 +308,7 @@ record TestScenario(
                         throw TestPlan.refused(
                                 test,
                                 "@Clients names " + unused.getSimpleName()
-                                        + ", and another annotation sets what takes its place: name it there too, or take it off");
+                                        + ", but another annotation overrides it: name it there too, or remove it");
                     });
         }
 

@@ -277,7 +277,7 @@ final class Trial {
         for (CheckResult check : result.findings().checks()) {
             check.demandAmong(steps)
                     .ifPresent(demand -> claims.add(
-                            "there was an answer to judge " + demand + " by" + with,
+                            "there was an answer with which to check " + demand + with,
                             check.outcome() != Outcome.UNKNOWN));
         }
         trace.begun().stream()
@@ -295,7 +295,8 @@ final class Trial {
 
     /** The claim that a bound was tried. */
     static String judged(Threshold bound, Variant variant) {
-        return "there was something to judge '" + bound.text() + "' by" + with(variant.label());
+        return "there was something with which to check '" + bound.text() + "'"
+                + with(variant.label());
     }
 
     private static String with(String variant) {
@@ -336,7 +337,8 @@ final class Trial {
                     Optional.of(FailureText.replay(plan.test(), seed, part)));
         } catch (InvalidScenario drawn) {
             throw TestPlan.refused(
-                    plan.test(), "seed " + seed + " draws what cannot be\n" + drawn.getMessage());
+                    plan.test(),
+                    "seed " + seed + " chooses an impossible value\n" + drawn.getMessage());
         }
     }
 

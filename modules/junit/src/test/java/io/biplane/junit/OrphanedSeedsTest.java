@@ -52,7 +52,7 @@ class OrphanedSeedsTest {
         Files.writeString(corpus.resolve(Pinned.class.getName() + ".runs.seeds"), "1\n7\n");
 
         assertThat(Launched.run(Pinned.class, folder).entries())
-                .anyMatch(entry -> entry.contains("has @Seed, so its kept seeds [7] do not run"));
+                .anyMatch(entry -> entry.contains("has @Seed, so its saved seeds [7] do not run"));
     }
 
     @Test
@@ -73,7 +73,7 @@ class OrphanedSeedsTest {
 
         assertThat(launched.messages()).isEmpty();
         assertThat(launched.entries())
-                .filteredOn(entry -> entry.contains("is of no test"))
+                .filteredOn(entry -> entry.contains("belongs to no test"))
                 .satisfiesExactly(
                         entry -> assertThat(entry).contains("gone.Shop.old.seeds"),
                         entry -> assertThat(entry).contains("Base.inherited.seeds"),

@@ -101,7 +101,7 @@ class OwnActorsFailureTest {
                 .startsWith("mvn test -Dtest='")
                 .contains("expected: 2", "but was: 1")
                 .containsSubsequence(
-                        "What happened, with every draw as mild as the failure allows",
+                        "What happened, with the mildest random choices that still fail",
                         "  0.0002s  bank               OwnActorsFailureTest.Read(replyTo=/user)",
                         "  0.0004s  teller-1           0",
                         "  0.0004s  teller-2           0",
@@ -179,6 +179,6 @@ class OwnActorsFailureTest {
         assertThat(Launched.run(MendedAndNotSaid.class, folder).messages())
                 .singleElement()
                 .asString()
-                .startsWith("none of 3 seeds shows what is expected to fail: an update is lost");
+                .startsWith("none of 3 seeds shows the expected failure: an update is lost");
     }
 }

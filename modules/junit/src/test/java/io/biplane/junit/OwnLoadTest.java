@@ -420,7 +420,7 @@ class OwnLoadTest {
                 "'put' is refused: 22P02",
                 "another one",
                 "a value of get is a Map with other keys than texts",
-                "@Clients names Sees, and another annotation sets what takes its place",
+                "@Clients names Sees, but another annotation overrides it",
                 "not Fails(fine): the checker threw ")) {
             assertThat(launched.messages()).anyMatch(message -> message.contains(told), told);
         }
@@ -442,7 +442,7 @@ class OwnLoadTest {
                 "42P01 relation \"u\" does not exist",
                 "Inner' has no constructor without parameters",
                 "'50' is not a rate with its unit",
-                "@Clients and @Scenario(\"undecided.yaml\") contradict: name the class in the file",
+                "@Clients and @Scenario(\"undecided.yaml\") conflict: name the class in the file",
                 "Fails(fine): the checker threw ",
                 "a check is undecided: Undecided(fine): nobody bought anything")) {
             assertThat(messages).anyMatch(message -> message.contains(told), told);

@@ -118,7 +118,7 @@ class RerunTest {
         assertThat(Launched.run(Moody.class, folder).messages())
                 .singleElement()
                 .asString()
-                .contains("holds when it runs again");
+                .contains("passes when it runs again");
     }
 
     private List<String> again(Launched earlier, int node) {

@@ -135,7 +135,7 @@ class SearchTest {
                 .singleElement()
                 .asString()
                 .startsWith("ran out: the budget ended after 1 of 50 seeds")
-                .containsPattern("this machine runs [0-9]+\\.[0-9]{2} a second");
+                .containsPattern("this machine runs [0-9]+\\.[0-9]{2} per second");
     }
 
     /** Expects what there is nothing to check of: one cluster has no border to another. */

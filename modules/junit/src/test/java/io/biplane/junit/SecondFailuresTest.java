@@ -138,18 +138,19 @@ class SecondFailuresTest {
     static Stream<Arguments> tests() {
         return Stream.of(
                 Arguments.of(LostBefore.class, "no_lost_writes"),
-                Arguments.of(BehindACheck.class, "say throwing = IllegalStateException.class"),
-                Arguments.of(BehindABound.class, "it does not say 'kv.p99' of all that is broken"),
-                Arguments.of(Caught.class, "it does not say 'known' of all that is broken"),
-                Arguments.of(AllAtOnce.class, "it does not say 'known' of all that is broken"),
+                Arguments.of(BehindACheck.class, "add throwing = IllegalStateException.class"),
+                Arguments.of(BehindABound.class, "it does not say 'kv.p99' for every failure"),
+                Arguments.of(Caught.class, "it does not say 'known' for every failure"),
+                Arguments.of(AllAtOnce.class, "it does not say 'known' for every failure"),
                 Arguments.of(Afterwards.class, "and then: IllegalStateException"),
                 Arguments.of(InALaterVariant.class, "nodes=4: other"),
                 Arguments.of(Pinned.class, "seeds it rained"),
                 Arguments.of(
                         PinnedAndMended.class,
-                        "take @ExpectedToFail off if that is mended, else take @Seed off"),
+                        "remove @ExpectedToFail if the bug is fixed, or else remove @Seed"),
                 Arguments.of(Allowed.class, "seeds it got late"),
-                Arguments.of(BoundLeftOut.class, "there was something to judge 'kv.p99"));
+                Arguments.of(
+                        BoundLeftOut.class, "there was something with which to check 'kv.p99"));
     }
 
     @ParameterizedTest

@@ -124,7 +124,7 @@ class ShrinkingTest {
         assertThat(Launched.run(NothingToSpare.class, folder).messages())
                 .singleElement()
                 .asString()
-                .contains("nothing of it can be left out")
+                .contains("the run cannot be made smaller")
                 .doesNotContain("biplane.only", "smallest");
     }
 
@@ -178,7 +178,8 @@ class ShrinkingTest {
         assertThat(failure("biplane.seed", "1", "biplane.only", "steps=fault-1 sometimes"))
                 .contains("biplane.only: 'sometimes' is no part of a run, such as");
         assertThat(failure("biplane.only", "even"))
-                .contains("biplane.only is some of one seed's run: name it, -Dbiplane.seed=1");
+                .contains(
+                        "biplane.only selects a part of one seed's run: name the seed, such as -Dbiplane.seed=1");
         assertThat(failure("biplane.seed", "1", "biplane.only", "steps=falut-4"))
                 .contains("there is no step 'falut-4': those of the test are fault-1 and so on");
     }
@@ -188,7 +189,7 @@ class ShrinkingTest {
     void a_part_whose_step_is_gone_shows_nothing() {
         assertThat(failure("biplane.seed", "1", "biplane.only", "steps=fault-7"))
                 .contains(
-                        "seed 1 holds, but shows nothing: fault-7 of biplane.only did not take place")
+                        "seed 1 passes, but tests nothing: fault-7 of biplane.only did not take place")
                 .endsWith("-Dbiplane.seed=1");
     }
 
@@ -348,7 +349,7 @@ class ShrinkingTest {
     @Test
     @Tag("slow")
     void a_step_that_the_file_names_is_not_blamed_for_what_a_test_waits_for() {
-        assertThat(told(Named.class)).contains("the test fails there without any step too");
+        assertThat(told(Named.class)).contains("the test also fails without any step");
     }
 
     static class Chained {

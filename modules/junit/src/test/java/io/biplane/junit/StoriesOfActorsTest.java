@@ -227,14 +227,14 @@ class StoriesOfActorsTest {
                 "cutOff             | lost on the way to bank, with its connection: payment",
                 "damaged            | lost on the way to bank, by damage: payment",
                 "stopped            | lost on the way to shop, whose actor has stopped: receipt",
-                "cutOff             | held up on the way to bank: payment",
+                "cutOff             | delayed on the way to bank: payment",
                 "dropped            | lost on the way to bank, by a rule: payment",
                 "late               | lost on the way to shop, whose ask is over: receipt",
                 "heartbeats         | lost on the way to bank, whose process has ended: payment",
                 "heartbeats         | … 1187 lines like these",
                 "otherReason        | the whole seed fails with  in a crowd",
                 "jump               | clock jumps, in ns: 7",
-                "signals            | hears of the end of /user/worker",
+                "signals            | is notified of the termination of /user/worker",
                 "signals            | receive timeout",
                 "durationForInstant | until takes an instant",
                 "percent            | loss must be in 0 … 1, is 30.0",
@@ -255,6 +255,6 @@ class StoriesOfActorsTest {
                         .messages())
                 .singleElement()
                 .asString()
-                .doesNotContain("held up");
+                .doesNotContain("delayed on the way");
     }
 }

@@ -183,7 +183,7 @@ class UntriedTest {
                 .singleElement()
                 .asString()
                 .contains("the test lets no time pass")
-                .doesNotContain(" tried)", "biplane.only", "as mild as");
+                .doesNotContain(" tried)", "biplane.only", "the mildest random choices");
     }
 
     static class SoonerOrAtOnce {
@@ -332,9 +332,9 @@ class UntriedTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            sends_nothing        | a scenario without a load needs a statement of the test
-            sends_in_vain        | a scenario without a load needs a statement of the test
-            sends_in_one_variant | a scenario without a load needs a statement of the test
+            sends_nothing        | in a scenario without a load, a statement of the test
+            sends_in_vain        | in a scenario without a load, a statement of the test
+            sends_in_one_variant | in a scenario without a load, a statement of the test
             sends_too_early      | a fault had begun when a statement of the test was answered
             is_undecided         | a check is undecided, cluster_isolation
             """)

@@ -519,15 +519,15 @@ class VerdictsTest {
             true_where_skipped    | vacuous: with none of 2 seeds it was hard
             never_in_a_swarm      | vacuous: with none of 1 seeds snapshot_sent happened
             with_errors           | Errors of clients
-            nothing_to_judge      | vacuous: with none of 1 seeds there was something to judge 'kv.span.p99
+            nothing_to_judge      | vacuous: with none of 1 seeds there was something with which to check 'kv.span.p99
             behind_the_horizon    | no client would meet 'kill': they have stopped at the scenario's horizon of 3s
             never_fired           | vacuous: with none of 1 seeds step late fired
             never_fired_in_a_swarm | vacuous: with none of 2 seeds step late fired
             heals_what_is_not_there | called 'e'
-            heals_what_is_not_there | the swarm has drawn
+            heals_what_is_not_there | the swarm chose
             step_within_the_warm_up | the first step fired before the warm-up was over
             upgrade_behind_the_horizon | no client would meet 'upgrade_binary'
-            never_answered        | there was an answer to judge step ask by
+            never_answered        | there was an answer with which to check step ask
             fault_of_nobody       | vacuous: with none of 1 seeds the test's kill took effect
             one_fault_of_nobody   | vacuous: with none of 1 seeds the test's kill took effect
             stop_under_way        | strict fault-1: cut off
@@ -559,7 +559,7 @@ class VerdictsTest {
             asserted_in_a_set_up  | while it starts at io.biplane.junit.VerdictsTest
             claimed_under_supervision | never a greeting: it happened
             final_read_throws     | BadEnd: what follows in look threw IndexOutOfBoundsException
-            four_or_five          | @Nodes(5) and @Scenario(set = "clusters.*.nodes=4") contradict
+            four_or_five          | @Nodes(5) and @Scenario(set = "clusters.*.nodes=4") conflict
             """)
     void it_is_red_and_says_why(String test, String why) {
         Launched launched = launch(test, "biplane.shrink", "0");
@@ -589,7 +589,7 @@ class VerdictsTest {
     @Tag("slow")
     void a_test_that_waits_for_its_fault_keeps_it() {
         assertThat(launch("waits_for_its_fault").messages().get(0))
-                .contains("fails there without any step too", "timeline  kill n")
+                .contains("also fails without any step", "timeline  kill n")
                 .doesNotContain("biplane.only");
     }
 
@@ -601,7 +601,7 @@ class VerdictsTest {
         String message =
                 launch("needs_its_fault", "biplane.shrink", "1").messages().get(0);
 
-        assertThat(message).contains("biplane.shrink, was used up", "The seed is not kept: ");
+        assertThat(message).contains("biplane.shrink was used up", "The seed is not saved: ");
         Path report = Path.of(message.replaceFirst("(?s).*\nreport  ([^\n]+).*", "$1"));
         assertThat(report.resolveSibling("junit.xml"))
                 .content()

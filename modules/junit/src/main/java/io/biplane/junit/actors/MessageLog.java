@@ -76,7 +76,7 @@ public final class MessageLog implements TraceListener, AutoCloseable {
             add(
                     packet.atNanos(),
                     packet.host(),
-                    "held up on the way to " + packet.to() + ": " + text(packet.message()));
+                    "delayed on the way to " + packet.to() + ": " + text(packet.message()));
         }
     }
 
@@ -112,7 +112,8 @@ public final class MessageLog implements TraceListener, AutoCloseable {
             add(
                     delivery.atNanos(),
                     actor,
-                    "hears of the end of " + end.actor().path().toStringWithoutAddress());
+                    "is notified of the termination of "
+                            + end.actor().path().toStringWithoutAddress());
         } else if (delivery.message() instanceof ReceiveTimeout) {
             add(delivery.atNanos(), actor, "receive timeout");
         } else if (!isAkkas(delivery.message())) {

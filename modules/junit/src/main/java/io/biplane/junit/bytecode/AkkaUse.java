@@ -52,34 +52,35 @@ final class AkkaUse {
         String called = call.owner() + "." + call.method();
         if (TIMED_STREAM.matcher(called).matches()) {
             return Optional.of(
-                    "it reads the real clock; pace and time out by Source.tick or an actor's timers");
+                    "it reads the real clock; use Source.tick or an actor's timers for pacing and timeouts");
         }
         if (RESTARTED_STREAM.matcher(called).matches()) {
             return Optional.of(
-                    "its back-off goes by real time or chance; try again by an actor's timers");
+                    "its back-off uses real time or randomness; retry with an actor's timers");
         }
         if (MATERIALIZER_OF_SYSTEM.matcher(called).matches()) {
             return Optional.of(
-                    "it blocks the simulation's thread; take Materializer.matFromSystem, or give it an actor's context");
+                    "it blocks the simulation's thread; use Materializer.matFromSystem, or give"
+                            + " it an actor's context");
         }
         if (SCALA_ASK.matcher(called).matches()) {
             return Optional.of(
-                    "its reply would skip the simulated network; take the one with a Duration");
+                    "its reply would bypass the simulated network; use the overload with a Duration");
         }
         if (WITH_JITTER.matcher(called).matches() && !call.isAfterZero()) {
-            return Optional.of("its jitter is real chance; write 0.0 for the random factor");
+            return Optional.of("its jitter uses real randomness; set the random factor to 0.0");
         }
         if (REAL_TIME.matcher(called).matches()) {
-            return Optional.of("it goes by the real clock; take the time of HostServices");
+            return Optional.of("it uses the real clock; use the time of HostServices");
         }
         if (!call.owner().startsWith(TYPED)) {
             return Optional.empty();
         }
         if (call.owner().endsWith("/WorkPullingProducerController") && calls(call, "create")) {
-            return Optional.of("it picks workers at random; take a ProducerController for each");
+            return Optional.of("it picks workers at random; use one ProducerController per worker");
         }
         if (calls(call, "withRandomRouting")) {
-            return Optional.of("take withRoundRobinRouting");
+            return Optional.of("use withRoundRobinRouting");
         }
         if (call.owner().endsWith("/Routers") && calls(call, "group") && !isRouted(call, all)) {
             return Optional.of("a group routes at random; add withRoundRobinRouting in this file");

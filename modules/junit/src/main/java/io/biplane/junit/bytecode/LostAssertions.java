@@ -41,10 +41,10 @@ public final class LostAssertions {
                 .toList();
         if (!places.isEmpty()) {
             throw new ExtensionConfigurationException(code.name()
-                    + " asserts in the callback of a future that nobody looks at, so it would pass"
-                    + " whatever is seen there:\n  " + String.join("\n  ", places)
-                    + "\nKeep that future, await(future::isDone) and join() it; or say"
-                    + " Expect.always, which fails a test anywhere.");
+                    + " asserts in the callback of a future that is never checked, so a failed"
+                    + " assertion would go unnoticed:\n  " + String.join("\n  ", places)
+                    + "\nKeep that future, await(future::isDone) and join() it; or use"
+                    + " Expect.always, which fails a test from anywhere.");
         }
     }
 

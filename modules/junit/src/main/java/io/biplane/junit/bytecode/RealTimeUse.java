@@ -83,9 +83,9 @@ public final class RealTimeUse {
                 .toList();
         if (!uses.isEmpty()) {
             throw new ExtensionConfigurationException(code.name()
-                    + " uses real time, threads or chance, so it would not"
-                    + " be the same each time:\n  " + String.join("\n  ", uses)
-                    + "\nUse an injected SimClock, or say @" + code.allowed().getSimpleName()
+                    + " uses real time, threads or randomness, so its runs would not be repeatable:\n  "
+                    + String.join("\n  ", uses)
+                    + "\nUse an injected SimClock, or add @" + code.allowed().getSimpleName()
                     + "(\"why\") where no run"
                     + " depends on it.");
         }

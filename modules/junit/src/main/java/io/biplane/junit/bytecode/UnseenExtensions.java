@@ -38,12 +38,12 @@ public final class UnseenExtensions {
                 .filter(call -> call.kind() == Kind.VIRTUAL && call.owner().equals(type))
                 .findFirst()
                 .ifPresent(call -> {
-                    throw new ExtensionConfigurationException(code.name()
-                            + " uses the @RegisterExtension '" + field.getName()
-                            + "', which JUnit does not call in the instance that each seed has of"
-                            + " its own:\n  " + call.told()
-                            + "\nDo its work in @BeforeEach and @AfterEach; for soft assertions"
-                            + " take assertSoftly.");
+                    throw new ExtensionConfigurationException(
+                            code.name()
+                                    + " uses the @RegisterExtension '" + field.getName()
+                                    + "', which JUnit does not call for the separate instance of each seed:\n  "
+                                    + call.told()
+                                    + "\nDo its work in @BeforeEach and @AfterEach; for soft assertions use assertSoftly.");
                 });
     }
 }

@@ -63,8 +63,7 @@ final class InjectedFields {
                 .findFirst()
                 .<Throwable>map(field -> new TestMistake(
                         "another extension fills the field '" + field.getName()
-                                + "', and does not see the"
-                                + " instance that each seed has of its own; make what it holds in a @BeforeEach",
+                                + "', but not in the separate instance of each seed; create its value in a @BeforeEach",
                         thrown))
                 .orElse(thrown);
     }

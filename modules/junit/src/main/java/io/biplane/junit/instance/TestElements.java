@@ -63,7 +63,7 @@ public record TestElements(Method method, List<Class<?>> classes) {
             if (other.distance() == all.get(0).distance() && !other.equals(all.get(0))) {
                 throw new ExtensionConfigurationException(method.getName() + ": "
                         + all.get(0).annotation() + " and " + other.annotation()
-                        + " contradict, and neither is nearer: write @" + type.getSimpleName()
+                        + " conflict, and neither takes precedence: put @" + type.getSimpleName()
                         + " on the test itself");
             }
         }

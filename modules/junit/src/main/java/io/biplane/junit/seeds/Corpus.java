@@ -40,8 +40,8 @@ public record Corpus(Path file) {
             String line = lines.get(i);
             if (seed(line).isEmpty() && !WITHOUT_SEED.matcher(line).matches()) {
                 throw new ExtensionConfigurationException(file + ":" + (i + 1) + ": '" + line
-                        + "' is no seed: begin the line with a whole number from 0 on and a space,"
-                        + " or with # for a comment");
+                        + "' is not a seed: begin the line with a whole number of 0 or more and a"
+                        + " space, or with # for a comment");
             }
         }
         return lines.stream().flatMap(line -> seed(line).stream()).distinct().toList();

@@ -41,8 +41,9 @@ public final class OrphanedSeeds {
         for (String name :
                 orphans(folder, marking, context.getRequiredTestClass().getClassLoader())) {
             tell(
-                    folder.resolve(name) + " is of no test, so its seeds do not run;"
-                            + " rename the file as its test was, or delete it",
+                    folder.resolve(name)
+                            + " belongs to no test, so its seeds do not run; rename the file to match its"
+                            + " test, or delete it",
                     context);
         }
     }

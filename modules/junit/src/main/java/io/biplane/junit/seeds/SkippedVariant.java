@@ -34,8 +34,8 @@ public record SkippedVariant(String label, long seed, String why, int times)
     public List<Extension> getAdditionalExtensions() {
         return List.of(new OwnLifecycle(context -> {
             throw new TestAbortedException("each seed skips " + label + ", seed " + seed + why
-                    + "\nThe test shows nothing of that variant: let the assumption hold there, or"
-                    + " take the value out of the comparison");
+                    + "\nThat variant is untested: make the assumption true there, or remove the"
+                    + " value from the comparison");
         }));
     }
 }

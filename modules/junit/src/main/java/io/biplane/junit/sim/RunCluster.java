@@ -40,7 +40,7 @@ final class RunCluster implements Cluster {
         }
         if (names.size() > 1) {
             throw RunningTest.mistake(new TestMistake(node + " is " + String.join(", ", names)
-                    + " now, and node(…) tells of one: name it, or look at nodes()"));
+                    + " now, and node(…) returns only one: name it, or use nodes()"));
         }
         return test.run().clusters().of(names.get(0)).status().stream()
                 .filter(status -> status.name().equals(names.get(0)))
