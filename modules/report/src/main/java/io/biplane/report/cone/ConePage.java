@@ -28,13 +28,12 @@ public final class ConePage {
         picture.leftOut().forEach(each -> paragraph(page, "Left out: " + each + "."));
         paragraph(
                 page,
-                "Time runs downwards. A blue arrow is a message, from when it was sent to when it"
-                        + " arrived; a dashed one was lost. Point at it to read it. It began because"
-                        + " of the message that arrived there last, unless something else stands in"
-                        + " brackets; a square is where something got durable before. Diamonds are"
-                        + " changes of state, orange ones a client's. In grey"
-                        + " bars nothing that belongs here happened: they say what was waited for,"
-                        + " and how many other messages there were.");
+                "Time runs downwards. A blue arrow is a message from sending to arrival; a"
+                        + " dashed one was lost. Point at an arrow for details. Each message was caused"
+                        + " by the last one that arrived at its sender, unless brackets name another"
+                        + " cause. A square marks an earlier durable write. Diamonds are state changes,"
+                        + " and orange ones are a client's. Grey bars skip time without relevant"
+                        + " events, and show what was awaited and how many other messages were sent.");
         return page.append("</main></body></html>\n").toString();
     }
 

@@ -69,7 +69,7 @@ public final class Annotations {
         Annotation counted() {
             return new Annotation(
                     broken.position(),
-                    broken.text() + ": broken with " + details.size() + " of " + runs + " runs, "
+                    broken.text() + ": failed in " + details.size() + " of " + runs + " runs, "
                             + details.get(0));
         }
     }
@@ -131,7 +131,7 @@ public final class Annotations {
             if (!open.isEmpty()) {
                 addUndecided(
                         head(sweep.header().file()),
-                        open.size() + " of " + sweep.runs().size() + " seeds; see why by "
+                        open.size() + " of " + sweep.runs().size() + " seeds; to see why, run "
                                 + sweep.replayCommand(open.get(0).seed()));
             }
         }
@@ -155,8 +155,7 @@ public final class Annotations {
         Stream<Annotation> diverged = swarm.diverged().stream()
                 .limit(1)
                 .map(run -> new Annotation(
-                        head(run.file()),
-                        "seed " + run.seed() + " took another course in another process"));
+                        head(run.file()), "seed " + run.seed() + " diverged in another process"));
         Stream<Annotation> broken = swarm.files().stream()
                 .flatMap(file -> found(swarm.sweep(file)).stream())
                 .sorted(MOST_RELEVANT_FIRST)

@@ -104,12 +104,13 @@ public final class LiveConsole implements RunObserver {
                 .anyMatch(load -> load.arrivals().model() == Arrivals.Model.CLOSED);
         if (open && options.rows()) {
             line(options.style()
-                    .dim("# latency counts from when an operation was due (open model)"));
+                    .dim("# latency is measured from the time an operation was due (open model)"));
         }
         if (closed) {
-            line(options.style()
-                    .dim("# closed model: each client waits for its answer, so queueing "
-                            + "does not show"));
+            line(
+                    options.style()
+                            .dim(
+                                    "# closed model: each client waits for its answer, so latency excludes queueing"));
         }
     }
 

@@ -155,7 +155,7 @@ final class OverTime {
             row("and " + (moved.size() - LANES_MAX) + " more that moved", "");
         }
         if (!moved.isEmpty()) {
-            row("", style.dim("number of the node that holds the lease; . nobody"));
+            row("", style.dim("number of the leaseholder's node; . means none"));
         }
     }
 

@@ -218,7 +218,7 @@ public final class Summary {
 
     private void errors(List<ErrorTotal> errors) {
         if (!errors.isEmpty()) {
-            block("ERRORS   what the first of each kind was told");
+            block("ERRORS   the first message of each kind");
             Worst<ErrorTotal> worst = Worst.of(errors, Comparator.comparingLong(ErrorTotal::count));
             worst.shown().forEach(error -> line("    " + style.plain(Visible.line(error.line()))));
             worst.rest("kinds of errors", "results.json").ifPresent(this::line);
@@ -239,7 +239,7 @@ public final class Summary {
                     "    %s had no answer from %s to %s:",
                     outage.load(), Rows.time(outage.fromNanos()), Rows.time(outage.untilNanos())));
             if (outage.chain().isEmpty()) {
-                line("      the run does not say why");
+                line("      the cause is unknown");
             }
             for (Cause link : outage.chain()) {
                 line("      " + style.plain(link.text()));
@@ -403,7 +403,7 @@ public final class Summary {
 
     private void buggified(VariantResult variant) {
         if (!variant.course().buggified().isEmpty()) {
-            block("BUGGIFY   how often something legal but rare was done");
+            block("BUGGIFY   how often each point fired");
             line("    "
                     + variant.course().buggified().entrySet().stream()
                             .map(point -> point.getKey() + " " + point.getValue())

@@ -66,9 +66,8 @@ public final class SwarmConsole {
     private static String repeated(SwarmRun run) {
         return switch (run.confirmation()) {
             case NOT_NEEDED -> "";
-            case SAME -> "  (the same in a fresh process)";
-            case DIFFERENT ->
-                "  (TOOK ANOTHER COURSE in a fresh process: a fault of the simulator)";
+            case SAME -> "  (reproduced in a fresh process)";
+            case DIFFERENT -> "  (DIVERGED in a fresh process: this is a simulator bug)";
             case MISSING ->
                 run.verdict() == SwarmRun.Verdict.BROKEN ? "  (not run in a fresh process)" : "";
         };
@@ -77,7 +76,7 @@ public final class SwarmConsole {
     /** Says how far it is: on the terminal if there is one, else in a row each minute. */
     public void progress(int done, int wanted, int broken, long wallNanos) {
         String text =
-                done + " of " + wanted + " runs" + (broken == 0 ? "" : ", " + broken + " broken")
+                done + " of " + wanted + " runs" + (broken == 0 ? "" : ", " + broken + " failed")
                         + Rows.format(", %.0f s", wallNanos / 1e9);
         if (options.progress().isPresent()) {
             lines.progress(text);
@@ -99,15 +98,15 @@ public final class SwarmConsole {
         }
         swarm.diverged().stream()
                 .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN)
-                .forEach(run -> line("    " + options.style().bad("TOOK ANOTHER COURSE there: ")
+                .forEach(run -> line("    " + options.style().bad("DIVERGED in another process: ")
                         + options.style().plain(swarm.file(run).replayCommand(run))));
         block("FAULTS that took effect");
         line("    "
                 + swarm.faults().entrySet().stream()
                         .map(fault -> fault.getKey() + " " + fault.getValue())
                         .collect(Collectors.joining("  ")));
-        named("STEPS that fired with no seed that had them", swarm.neverFired());
-        named("DECISIONS that no draw took with any seed", swarm.neverTaken());
+        named("STEPS that never fired", swarm.neverFired());
+        named("DECISIONS that no seed used", swarm.neverTaken());
         if (!swarm.sometimes().isEmpty()) {
             block("SOMETIMES");
             swarm.sometimes()
@@ -127,7 +126,7 @@ public final class SwarmConsole {
         }
         buggified(swarm.buggified());
         if (!swarm.canaries().isEmpty()) {
-            block("CANARIES   runs that held, with a violation planted: they have to fail");
+            block("CANARIES   passing runs with an injected violation, which must fail");
             swarm.canaries()
                     .forEach(canary -> line("    " + options.style().plain(canary.words())));
         }
@@ -172,7 +171,7 @@ public final class SwarmConsole {
                 + (runs.size() > SEEDS_NAMED_MAX ? ", …" : ""));
         Swarm.alsoBroken(runs)
                 .forEach((failure, count) -> line("        "
-                        + options.style().plain("also broken, in " + count + ": " + failure)));
+                        + options.style().plain("also failed, in " + count + ": " + failure)));
         line("        " + options.style().plain(swarm.file(first).replayCommand(first)));
     }
 

@@ -118,7 +118,7 @@ public final class SweepConsole {
         if (stops.isEmpty()) {
             return;
         }
-        block("STOPPED   and not judged any further");
+        block("STOPPED   before the remaining checks");
         stops.forEach(stop -> line("    " + options.style().sign(Outcome.BROKEN) + " "
                 + options.style().plain(stop.name() + "   " + seeds(stop.broken()))));
     }
@@ -139,7 +139,7 @@ public final class SweepConsole {
         int held = checks.size() - notHeld.size();
         if (held > 0) {
             line("    " + options.style().sign(Outcome.HELD) + " " + held
-                    + (held == 1 ? " check" : " checks") + " held with every seed"
+                    + (held == 1 ? " check" : " checks") + " passed with every seed"
                     + (areAllJudged ? "" : " that ran to its end"));
         }
     }
@@ -169,7 +169,7 @@ public final class SweepConsole {
     private static String judged(OfExpectation expectation) {
         List<String> words = new ArrayList<>();
         if (!expectation.broken().isEmpty()) {
-            words.add("broken with " + expectation.broken().size() + " of " + expectation.total()
+            words.add("failed with " + expectation.broken().size() + " of " + expectation.total()
                     + " (" + expectation.share().interval() + "): " + seeds(expectation.broken()));
         }
         if (!expectation.unknown().isEmpty()) {

@@ -103,14 +103,14 @@ public final class MetricsReport implements ReportWriter {
                     cluster,
                     Lane.Kind.LEASE,
                     "replicas_leaseholders",
-                    "Ranges whose lease a node holds.",
+                    "Ranges whose lease the node holds.",
                     "biplane_ranges_leaseless",
-                    "Ranges whose lease nobody holds.");
+                    "Ranges without a leaseholder.");
             lanes(
                     cluster,
                     Lane.Kind.LEADER,
                     "replicas_leaders",
-                    "Ranges whose Raft leader a node is.",
+                    "Ranges whose Raft leader is on the node.",
                     "biplane_ranges_leaderless",
                     "Ranges without a Raft leader.");
             unavailableRanges(cluster);
@@ -160,7 +160,8 @@ public final class MetricsReport implements ReportWriter {
                             "biplane_response_seconds",
                             Type.GAUGE,
                             "seconds",
-                            "Time from when an operation was due until it ended, unless it was refused; quantile q of a second.")
+                            "Time from when an operation was due until it ended, without refused"
+                                    + " operations; quantile q per second.")
                     .add(labelled, Exported.seconds(nanos), at);
         }
 
@@ -245,7 +246,7 @@ public final class MetricsReport implements ReportWriter {
                 long live = lanes.stream()
                         .filter(lane -> LIVE_STATES.contains(valueAt(lane, at)))
                         .count();
-                gauge("liveness_livenodes", "Nodes whose liveness records have not run out.")
+                gauge("liveness_livenodes", "Nodes whose liveness records have not expired.")
                         .add(of(cluster), String.valueOf(live), timestamp(at));
             }
         }
@@ -265,7 +266,7 @@ public final class MetricsReport implements ReportWriter {
                 // As with the quantiles, a point stands for the second before it.
                 boolean active = ends.lowerKey(at) != null
                         && at - SECOND_NANOS < ends.lowerEntry(at).getValue();
-                gauge("biplane_step_active", "Whether a step lasted in the last second.")
+                gauge("biplane_step_active", "Whether the step was active in the last second.")
                         .add(of, active ? "1" : "0", timestamp(at));
             }
         }

@@ -15,8 +15,8 @@ final class ErrorTable {
         String label = variant.variant().label();
         html.element("h3", "", "Errors" + (label.isEmpty() ? "" : ", " + label));
         html.raw("\n<div class=\"wide\"><table cellpadding=\"4\">");
-        html.raw("<tr><th>load</th><th>operations</th><th>first due</th><th>last due</th>"
-                + "<th>what the first was told</th></tr>\n");
+        html.raw("<tr><th>load</th><th>operations</th><th>first due</th><th>last"
+                + " due</th><th>first message</th></tr>\n");
         for (ErrorTotal error : variant.traffic().errors()) {
             html.raw("<tr>").element("td", "", error.load());
             html.element("td", " class=\"n\"", String.valueOf(error.count()));

@@ -41,7 +41,7 @@ final class NextSteps {
     private void write() {
         String replay = result.header().replayCommand();
         html.heading("next", "What to do next").raw("<ul>\n");
-        command("The same run again, event by event", replay);
+        command("Replay this run", replay);
         if (result.header().driver().isEmpty()) {
             commandsOfTheFile(replay);
         }
@@ -54,11 +54,11 @@ final class NextSteps {
     /** What the command can do with a run that its file describes. */
     private void commandsOfTheFile(String replay) {
         moment().ifPresent(at -> commandsOfTheMoment(replay, at));
-        command("The same scenario with other luck", otherSeed());
+        command("Run the scenario with another seed", otherSeed());
         if (result.variants().stream()
                 .anyMatch(variant -> variant.course().faults().size() > 1)) {
             command(
-                    "Every message around another step (in the folder of this page)",
+                    "Show the messages around another step (run it in this page's folder)",
                     "biplane report . --format svg --messages STEP");
         }
     }
@@ -74,11 +74,11 @@ final class NextSteps {
         long untilMillis = (atNanos + MILLISECOND_NANOS - 1) / MILLISECOND_NANOS;
         if (atNanos > endNanos) {
             command(
-                    "What has led to it, in words (in the folder of this page)",
+                    "Explain what led to the failure (run it in this page's folder)",
                     "biplane explain .");
         } else {
             command(
-                    "What was wrong " + moment.words() + ", in words (in the folder of this page)",
+                    "Explain what was wrong " + moment.words() + "(run it in this page's folder)",
                     "biplane explain . --at "
                             + seconds(Math.min(
                                     untilMillis,
@@ -89,7 +89,7 @@ final class NextSteps {
                 .anyMatch(check ->
                         check.kind().endsRun() && check.atNanos().equals(OptionalLong.of(atNanos)));
         command(
-                isLast ? "Every event that has led there" : "Every event from that moment on",
+                isLast ? "List the events that led there" : "List the events from that time on",
                 replay + " --step --from "
                         + seconds(isLast ? Math.max(0, fromMillis - STRETCH_MILLIS) : fromMillis)
                         + " --until " + seconds(fromMillis + (isLast ? 1 : STRETCH_MILLIS)));
@@ -120,10 +120,11 @@ final class NextSteps {
         LongStream steps = result.variants().stream()
                 .flatMap(variant -> variant.course().faults().stream())
                 .mapToLong(fault -> fault.fromNanos());
-        return first(broken, "when the first expectation broke")
+        return first(broken, "when the first expectation failed")
                 .or(() -> worstOutage()
-                        .map(silence -> new Moment(silence.fromNanos(), "at its worst moment")))
-                .or(() -> first(steps, "at its first step"));
+                        .map(silence ->
+                                new Moment(silence.fromNanos(), "when the longest outage began")))
+                .or(() -> first(steps, "at the first step"));
     }
 
     /** An instant to look at, and why that one. */
@@ -159,11 +160,11 @@ final class NextSteps {
         String suffix = PictureFiles.suffix(result, variant);
         String label = variant.variant().label();
         String folder = suffix.isEmpty() ? "" : variant.variant().fileName() + "/";
-        html.raw("<li>").words(label.isEmpty() ? "Beside this page" : label).raw(": ");
-        html.link("messages" + suffix + ".svg", "every message around a step").raw(" · ");
-        html.link("timeline" + suffix + ".html", "every operation, client by client");
+        html.raw("<li>").words(label.isEmpty() ? "Files" : label).raw(": ");
+        html.link("messages" + suffix + ".svg", "messages around a step").raw(" · ");
+        html.link("timeline" + suffix + ".html", "operations per client");
         html.raw(" · ").link(folder + "history.txt", "history").raw(" · ");
         html.link(folder + "events.jsonl", "events").raw(" · ");
-        html.link(folder + "nodes/", "logs of the nodes").raw("</li>\n");
+        html.link(folder + "nodes/", "node logs").raw("</li>\n");
     }
 }

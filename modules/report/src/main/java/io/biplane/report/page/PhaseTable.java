@@ -55,8 +55,8 @@ final class PhaseTable {
                 .filter(name -> table.isUsual(name) || table.standsOut(name))
                 .toList();
         boolean hasUsual = all.stream().anyMatch(table::isUsual);
-        html.raw("<p>Only " + (hasUsual ? "what was usual and " : "")
-                + "the phases in which something stands out; ");
+        html.raw("<p>Only " + (hasUsual ? "the baseline and " : "")
+                + "the phases with slowdowns or errors are shown; ");
         html.raw(all.size() - notable.size() + " others are folded below.</p>\n");
         table.write(notable);
         html.raw("<details><summary>All " + all.size() + " phases</summary>\n");

@@ -16,38 +16,40 @@ final class Reading {
         word(
                 html,
                 "Time",
-                "Virtual: seconds in the simulated world, from when the loads begin. The same build, "
-                        + "scenario and seed give this page again, byte for byte.");
+                "Virtual seconds since the loads began. The same build, scenario and seed"
+                        + " produce this page again, byte for byte.");
         word(
                 html,
                 "Latency",
-                "Counts from the moment an operation was due, so waiting for a connection or behind a "
-                        + "backlog is in it, and it belongs to that moment: an outage is high while it "
-                        + "lasts. Scales are logarithmic: the same distance is the same factor.");
+                "Measured from the time an operation was due, and charted at that time. It"
+                        + " includes waiting for a connection and for earlier operations, so an outage"
+                        + " shows as high latency while it lasts. Scales are logarithmic.");
         word(
                 html,
                 "ok, unknown, failed",
-                "An operation that failed certainly did not happen; one that is unknown may have "
-                        + "happened, its client was not told. Both are errors.");
+                "A failed operation certainly had no effect. An unknown one may have had an"
+                        + " effect, but its client got no confirmation. Both count as errors.");
         word(
                 html,
                 "Grey bands",
-                "Last as long as a step of the timeline; a dashed line is where it begins.");
+                "A band covers a step of the timeline, and a dashed line marks its start.");
         word(
                 html,
                 "Range, leaseholder, Raft leader",
-                "A range is a piece of the data with replicas on several nodes; its leaseholder is the one "
-                        + "replica that may serve it; its Raft leader orders its writes. main.kv/3 is the "
-                        + "third range of table kv of virtual cluster main, main.system holds its catalog; tenant.5 is "
-                        + "kept for a virtual cluster that there is not yet.");
+                "A range is a piece of the data with replicas on several nodes. Its"
+                        + " leaseholder is the one replica that may serve it, and its Raft leader"
+                        + " orders its writes. main.kv/3 is the third range of table kv in virtual"
+                        + " cluster main, and main.system holds that cluster's catalog. tenant.5 is"
+                        + " reserved for a future virtual cluster.");
         word(
                 html,
                 "Virtual cluster",
-                "A data plane with SQL servers of its own on each node, above the shared control plane.");
+                "A data plane with its own SQL server on each node, on top of the shared control plane.");
         word(
                 html,
                 "✓ ✗ ?",
-                "Held, broken, could not be decided: nothing was measured, or what was does not settle it.");
+                "Passed, failed, undecided. An expectation is undecided if nothing was"
+                        + " measured or the measurements do not settle it.");
         Map<String, String> causes = new LinkedHashMap<>();
         for (VariantResult variant : result.variants()) {
             for (Series series : variant.course().series()) {

@@ -30,12 +30,12 @@ final class ReportPage {
         latency();
         stories();
         NextSteps.write(result, html);
-        html.heading("phases", "What the clients felt, phase by phase");
+        html.heading("phases", "Latency and errors per phase");
         html.raw("<p>Milliseconds. Coloured: at least twice as slow as before the first step, or ");
         html.raw("errors.</p>\n");
         PhaseTable.write(result.variants(), html);
         result.variants().forEach(variant -> ErrorTable.write(variant, html));
-        html.heading("expectations", "What was expected, and what was seen");
+        html.heading("expectations", "Expectations");
         ExpectationTable.write(result, html);
         MissedSteps.write(result, html);
         for (VariantResult variant : result.variants()) {
@@ -90,9 +90,9 @@ final class ReportPage {
         Optional<CheckResult.Kind> stop = result.stops().stream().findFirst();
         if (stop.isPresent()) {
             return switch (stop.get()) {
-                case INVARIANT -> "an invariant is broken";
-                case EXCEPTION -> "a workload has failed";
-                default -> "the simulator has failed";
+                case INVARIANT -> "an invariant was violated";
+                case EXCEPTION -> "a workload threw an exception";
+                default -> "the simulator crashed";
             };
         }
         return Unmet.tally(result);

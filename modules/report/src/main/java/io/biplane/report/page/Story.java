@@ -94,8 +94,8 @@ final class Story {
     static List<Line> of(VariantResult variant) {
         Story story = new Story(variant);
         story.steps();
-        story.gaps(Lane.Kind.LEASE, "nobody may serve");
-        story.gaps(Lane.Kind.LEADER, "nobody leads the Raft group of");
+        story.gaps(Lane.Kind.LEASE, "no node may serve");
+        story.gaps(Lane.Kind.LEADER, "no node leads the Raft group of");
         story.selfEnded();
         story.descriptorLeases();
         story.clients();
@@ -166,9 +166,9 @@ final class Story {
 
     private static String judged(CheckResult demand) {
         if (demand.outcome() != Outcome.HELD) {
-            return "not as it should be: ";
+            return "unexpected: ";
         }
-        return demand.detail().endsWith("as expected") ? "" : "as it should be: ";
+        return demand.detail().endsWith("as expected") ? "" : "as expected: ";
     }
 
     /** What of a step did not happen as written. */
@@ -222,7 +222,7 @@ final class Story {
                 step.fromNanos(),
                 Voice.CLIENT,
                 sample.load() + ": up to " + length(sample.responseNanos()) + " for a "
-                        + sample.operation() + " (before, 99 of 100 took less than " + usually
+                        + sample.operation() + " (p99 before: " + usually
                         + ")"));
     }
 
@@ -319,7 +319,7 @@ final class Story {
                     say(
                             segment.fromNanos(),
                             Voice.CLUSTER,
-                            lane.subject() + " ends itself ("
+                            lane.subject() + " shuts itself down ("
                                     + segment.detail().substring(RunRecorder.SELF_ENDED.length())
                                     + ") and stays down "
                                     + (isBack
@@ -432,7 +432,7 @@ final class Story {
                     .ifPresent(slowest -> say(
                             slowest.dueAtNanos(),
                             Voice.CLIENT,
-                            load + ": the slowest answer of the run, a " + slowest.operation()
+                            load + ": the slowest operation of the run, a " + slowest.operation()
                                     + ", takes " + length(slowest.responseNanos())));
             errors(load, samples);
         });

@@ -15,8 +15,7 @@ final class UseTable {
         if (uses.isEmpty()) {
             return;
         }
-        html.raw(
-                "<h3>How busy the machines were</h3>\n<div class=\"wide\"><table cellpadding=\"4\">");
+        html.raw("<h3>Machine utilization</h3>\n<div class=\"wide\"><table cellpadding=\"4\">");
         html.raw("<tr><th>node</th><th>processors, mean</th><th>busiest second</th>"
                 + "<th>disk, mean</th><th>busiest second</th></tr>\n");
         for (MachineUse use : uses) {
@@ -27,8 +26,8 @@ final class UseTable {
             cell(html, use.disk().most());
             html.raw("</tr>\n");
         }
-        html.raw("</table></div>\n<p>Shares of what each can do in a second. A disk whose syncs are"
-                + " slow or stand still is waited for, and is not busy.</p>\n");
+        html.raw("</table></div>\n<p>Shares of the capacity per second. Waiting for a slow or"
+                + " stalled sync does not count as busy.</p>\n");
     }
 
     private static void cell(Html html, double share) {

@@ -50,22 +50,22 @@ final class VariantSection {
             html.raw("<h3>Latency</h3>\n")
                     .fittedChart(axis, fitted -> LatencyPicture.draw(variant, all, fitted));
         }
-        html.folded("Every single operation", RawLatencyPicture.draw(variant, all, axis));
-        html.folded("Answers a second", RatePicture.draw(variant, all, axis));
-        html.raw("<h3>Steps, and what makes statements slower</h3>\n");
+        html.folded("Latency of each operation", RawLatencyPicture.draw(variant, all, axis));
+        html.folded("Throughput", RatePicture.draw(variant, all, axis));
+        html.raw("<h3>Steps and causes of latency</h3>\n");
         html.chart(SeriesPicture.draw(variant, axis));
         buggified();
         slowest();
         lanes(Lane.Kind.NODE, "Nodes");
-        lanes(Lane.Kind.LIVENESS, "Nodes as node liveness shows them");
-        lanes(Lane.Kind.LEASE, "Leases: who may serve a range");
+        lanes(Lane.Kind.LIVENESS, "Node liveness");
+        lanes(Lane.Kind.LEASE, "Leaseholders");
         lanes(Lane.Kind.LEADER, "Raft leaders");
         lanes(Lane.Kind.DESCRIPTOR_LEASE, "Descriptor leases that schema changes wait for");
         UseTable.write(variant, html);
         lanes(Lane.Kind.DISK, "Disks");
         lanes(Lane.Kind.PROCESSOR, "Processors");
-        lanes(Lane.Kind.CONNECTIONS, "Clients' sessions on each node");
-        lanes(Lane.Kind.BACKEND, "Nodes to which the load balancer sends no new connections");
+        lanes(Lane.Kind.CONNECTIONS, "Client sessions per node");
+        lanes(Lane.Kind.BACKEND, "Nodes that the load balancer has marked down");
         List<String> closeUps = CloseUpPicture.drawAll(variant);
         if (!closeUps.isEmpty()) {
             html.raw("<h3>Close up</h3>\n");
@@ -77,7 +77,7 @@ final class VariantSection {
     private void slowest() {
         List<Explained> slowest = PathPicture.slowest(variant);
         if (!slowest.isEmpty()) {
-            html.raw("<h3>Where the time of the slowest operations went</h3>\n");
+            html.raw("<h3>Slowest operations</h3>\n");
         }
         for (Explained one : slowest) {
             html.element("b", "", PathPicture.title(one))
@@ -97,7 +97,7 @@ final class VariantSection {
                 .map(point -> point.getKey() + " " + point.getValue())
                 .collect(Collectors.joining(", "));
         if (!points.isEmpty()) {
-            html.element("p", "", "How often buggify did something legal but rare: " + points + ".")
+            html.element("p", "", "How often each buggify point fired: " + points + ".")
                     .raw("\n");
         }
     }

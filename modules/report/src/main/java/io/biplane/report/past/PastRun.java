@@ -269,7 +269,7 @@ public record PastRun(
         return new Entry(
                 topic,
                 name,
-                "broken with " + number(count) + " of " + number(total)
+                "failed with " + number(count) + " of " + number(total)
                         + (undecided == 0 ? "" : ", undecided with " + undecided),
                 OptionalDouble.of(count / Math.max(1, total)),
                 count > 0 ? "broken" : undecided > 0 ? "unknown" : "held");

@@ -46,7 +46,9 @@ public final class BlamePicture {
         picture.curve(top);
         picture.axis.draw(picture.svg, top + PLOT);
         return picture.svg.finish(
-                TimeAxis.WIDTH, top + PLOT + 28, "Share of futures that fail, by their beginning");
+                TimeAxis.WIDTH,
+                top + PLOT + 28,
+                "Share of reruns that fail, by their starting time");
     }
 
     /** @return where it ends */
@@ -57,8 +59,8 @@ public final class BlamePicture {
         svg.label(
                 8,
                 TITLE + 2 * LINE,
-                "share of futures that fail so, if all that is drawn from a moment on is drawn anew;"
-                        + " the band is its 95 % interval",
+                "share of reruns that fail in the same way if all random choices after that"
+                        + " time are new; the band is the 95 % interval",
                 Lettering.SMALL);
         return TITLE + 2 * LINE + 10;
     }

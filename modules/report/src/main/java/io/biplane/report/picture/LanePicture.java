@@ -103,7 +103,7 @@ public final class LanePicture {
                     axis.x(until) - axis.x(from),
                     LANE - 4,
                     "fill=\"#ffffff\" stroke=\"#d9308c\" stroke-width=\"0.8\"",
-                    "nobody for " + length(until - from) + ", from " + TimeAxis.seconds(from));
+                    "none for " + length(until - from) + ", from " + TimeAxis.seconds(from));
         }
     }
 

@@ -93,7 +93,7 @@ public final class LatencyPicture extends OperationPanels {
             svg.label(
                     axis.right(),
                     y,
-                    "latency of what was due in each second",
+                    "latency of the operations due in each second",
                     Lettering.PALE.ending());
         }
     }

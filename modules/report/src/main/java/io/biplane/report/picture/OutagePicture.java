@@ -69,11 +69,12 @@ public final class OutagePicture {
             svg.label(x + 15, 15, word(ending), Lettering.SMALL);
             x += 35 + Lettering.SMALL.width(word(ending));
         }
-        String bars = group == 1 ? "a bar a seed" : "a bar the worst of " + group + " seeds";
+        String bars =
+                group == 1 ? "one bar per seed" : "one bar for the worst of " + group + " seeds";
         svg.label(
                 TimeAxis.WIDTH - TimeAxis.RIGHT,
                 15,
-                bars + ", as high as its longest outage",
+                bars + "; the height is the longest outage",
                 Lettering.SMALL.in(Lettering.PALE.colour()).ending());
     }
 

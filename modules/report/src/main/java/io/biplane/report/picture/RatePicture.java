@@ -36,7 +36,7 @@ public final class RatePicture extends OperationPanels {
      */
     public static String draw(VariantResult variant, List<VariantResult> compared, TimeAxis axis) {
         return new RatePicture(variant, compared, axis)
-                .drawPanels("Operations a second over virtual time");
+                .drawPanels("Operations per second over virtual time");
     }
 
     private static long[] counts(

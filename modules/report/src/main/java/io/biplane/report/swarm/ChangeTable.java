@@ -11,9 +11,8 @@ final class ChangeTable {
     private ChangeTable() {}
 
     static void write(ChangeCoverage changes, StringBuilder html) {
-        html.append(
-                "<h2>What the runs reached</h2>\n<p>Runs in which a part of the cluster changed ");
-        html.append("its state so: at all, and while a kind of fault was active. ");
+        html.append("<h2>State coverage</h2>\n<p>The number of runs with each state change: ");
+        html.append("in total, and during each kind of fault. ");
         html.append(changes.pairs()).append(" of ");
         html.append(changes.runs().size() * changes.faults().size());
         html.append(

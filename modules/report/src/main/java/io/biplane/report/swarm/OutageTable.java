@@ -31,7 +31,7 @@ final class OutageTable {
         html.append(
                 " each of several faults at once.</p>\n<div class=\"wide\"><table><tr><th>phase");
         html.append("</th><th>").append(bins()).append("</th><th class=\"n\">longest</th>");
-        html.append("<th>to see it in full</th></tr>\n");
+        html.append("<th>replay command</th></tr>\n");
         for (PhaseOutages phase : phases) {
             html.append("<tr><td>").append(Svg.escape(phase.phase())).append("</td><td>");
             html.append(histogram(phase)).append("</td><td class=\"n\">");

@@ -68,7 +68,8 @@ public final class SwarmFiles {
     /** A run that passes by itself may be vacuous in a swarm, and floors are the swarm's alone. */
     private static String partOf(Swarm own, String verdict) {
         int vacuous = own.share(SwarmRun.Verdict.VACUOUS).count();
-        return "<p>Each seed is judged by itself here. They are part of <a href=\"../" + PAGE
+        return "<p>This page checks each seed separately. The seeds are part of <a href=\"../"
+                + PAGE
                 + "\">a swarm</a> whose verdict is <b>" + verdict + "</b>"
                 + (vacuous == 0
                         ? ""

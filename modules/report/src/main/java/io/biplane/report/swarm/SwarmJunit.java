@@ -109,7 +109,7 @@ final class SwarmJunit {
             return;
         }
         if (hasFailed(run)) {
-            String detail = run.failureWords().orElse("took another course in another process")
+            String detail = run.failureWords().orElse("diverged in another process")
                     + run.lesserFailures().stream()
                             .map(other -> "; " + other)
                             .collect(Collectors.joining());

@@ -61,13 +61,13 @@ final class SwarmPage {
         if (swarm.runs().size() < swarm.wanted()) {
             html.append(
                     swarm.ending() == Swarm.Ending.BUDGET
-                            ? "; a budget has ended the swarm, "
+                            ? "; the budget ended the swarm, "
                             : "; ");
             html.append(swarm.wanted()).append(" were wanted");
         }
         html.append("</p>\n");
         if (!missed.isEmpty()) {
-            html.append("<p>Not tried enough:</p><ul>");
+            html.append("<p>Too little coverage:</p><ul>");
             missed.forEach(
                     floor -> html.append("<li>").append(Svg.escape(floor)).append("</li>"));
             html.append("</ul>\n");
@@ -84,16 +84,16 @@ final class SwarmPage {
         if (failures.isEmpty()) {
             return;
         }
-        html.append("<h2>What was broken</h2>\n<div class=\"wide\"><table><tr><th>what</th>");
+        html.append("<h2>Failures</h2>\n<div class=\"wide\"><table><tr><th>failure</th>");
         html.append(
-                "<th class=\"n\">runs</th><th>seeds</th><th>to see the first in full</th></tr>\n");
+                "<th class=\"n\">runs</th><th>seeds</th><th>replay command of the first</th></tr>\n");
         failures.forEach(
                 (failure, runs) -> swarm.byFile(runs).forEach(own -> failure(failure, own)));
-        html.append(
-                "</table></div>\n<p>Each was run again in a process of its own, whose report its seed leads to. ");
-        html.append("* it took another course there: a fault of the simulator. ");
-        html.append("? it was not run again.</p>\n");
-        failures.forEach((failure, runs) -> shared("those that broke " + failure, runs));
+        html.append("</table></div>\n<p>Each failure was rerun in a separate process; its seed"
+                + " links to that report. ");
+        html.append("* The rerun diverged. This is a simulator bug. ");
+        html.append("? It was not rerun.</p>\n");
+        failures.forEach((failure, runs) -> shared("those that failed " + failure, runs));
     }
 
     private void failure(FailureClass failure, List<SwarmRun> runs) {
@@ -106,7 +106,7 @@ final class SwarmPage {
         html.append(variants.isEmpty() ? "" : Svg.escape(", with " + variants));
         Swarm.alsoBroken(runs)
                 .forEach((other, count) -> html.append("<br>")
-                        .append(Svg.escape("also broken, in " + count + ": " + other)));
+                        .append(Svg.escape("also failed, in " + count + ": " + other)));
         html.append("</td><td class=\"n\">").append(runs.size()).append("</td><td>");
         html.append(runs.stream()
                 .limit(SEEDS_NAMED_MAX)
@@ -139,8 +139,8 @@ final class SwarmPage {
     }
 
     private void verdicts() {
-        html.append("<h2>How the runs ended</h2>\n<table><tr><th>verdict</th><th class=\"n\">runs");
-        html.append("</th><th>share of all seeds there are, with 95% confidence</th></tr>\n");
+        html.append("<h2>Verdicts</h2>\n<table><tr><th>verdict</th><th class=\"n\">runs");
+        html.append("</th><th>estimated share of all seeds, with 95% confidence</th></tr>\n");
         for (SwarmRun.Verdict verdict : SwarmRun.Verdict.values()) {
             row(RunLines.word(verdict).replace('_', ' '), swarm.share(verdict));
         }
@@ -151,8 +151,8 @@ final class SwarmPage {
         html.append("</table>\n");
         if (swarm.exploring() > 0) {
             html.append("<p>").append(swarm.exploring());
-            html.append(" runs had draws of earlier ones that reached something ");
-            html.append("new: the shares are of what this swarm looked at.</p>\n");
+            html.append(" runs reused the choices of earlier runs that reached new ");
+            html.append("coverage, so the shares describe only this swarm.</p>\n");
         }
     }
 
@@ -173,8 +173,8 @@ final class SwarmPage {
         }
         fault("all", total, swarm.runs().size());
         html.append("</table>\n");
-        named("Steps that fired with no seed that had them", swarm.neverFired());
-        named("Decisions that no draw took with any seed", swarm.neverTaken());
+        named("Steps that never fired", swarm.neverFired());
+        named("Decisions that no seed used", swarm.neverTaken());
     }
 
     private void named(String title, List<String> names) {
@@ -196,8 +196,8 @@ final class SwarmPage {
             return;
         }
         html.append(
-                "<h2>What has to happen sometimes</h2>\n<table><tr><th></th><th class=\"n\">runs");
-        html.append("</th><th>share of all seeds there are, with 95% confidence</th></tr>\n");
+                "<h2>Coverage of 'sometimes' events</h2>\n<table><tr><th></th><th class=\"n\">runs");
+        html.append("</th><th>estimated share of all seeds, with 95% confidence</th></tr>\n");
         for (Swarm.Sometimes some : swarm.sometimes()) {
             row(swarm.nameOf(some.file()) + ": " + some.what(), some.share());
         }
@@ -209,7 +209,7 @@ final class SwarmPage {
             return;
         }
         html.append(
-                "<h2>Legal, but rare</h2>\n<p>Points of the cluster's code (<code>buggify</code>");
+                "<h2>Buggify points</h2>\n<p>Points of the cluster's code (<code>buggify</code>");
         html.append(") that were active in some runs.</p>\n<table><tr><th>point</th><th>what ");
         html.append(
                 "happens there</th><th class=\"n\">active in runs</th><th class=\"n\">fired in");
@@ -227,9 +227,8 @@ final class SwarmPage {
         if (swarm.canaries().isEmpty()) {
             return;
         }
-        html.append(
-                "<h2>Runs that had to fail</h2>\n<p>Each is a run that held, made again with a ");
-        html.append("violation in it, to see that the checkers look.</p><ul>");
+        html.append("<h2>Canaries</h2>\n<p>Each is a passing run, repeated with an injected ");
+        html.append("violation to confirm that the checkers detect it.</p><ul>");
         swarm.canaries()
                 .forEach(canary ->
                         html.append("<li>").append(Svg.escape(canary.words())).append("</li>"));
@@ -240,7 +239,7 @@ final class SwarmPage {
         html.append(
                 "<h2>Runs to look at first</h2>\n<div class=\"wide\"><table><tr><th>verdict</th>");
         html.append(
-                "<th class=\"n\">longest outage</th><th>faults</th><th>to see it in full</th></tr>\n");
+                "<th class=\"n\">longest outage</th><th>faults</th><th>replay command</th></tr>\n");
         for (SwarmRun run : swarm.worst(WORST_COUNT)) {
             html.append("<tr><td>").append(RunLines.word(run.verdict()).replace('_', ' '));
             html.append("</td><td class=\"n\">");

@@ -44,8 +44,7 @@ final class SummaryPage {
         html.append(PageStyle.begin(title + ", seeds " + sweep.seeds(), title));
         head();
         verdicts();
-        html.append(
-                "<h2>Longest outage, seed by seed</h2>\n<p>The longest time in which operations ");
+        html.append("<h2>Longest outage per seed</h2>\n<p>The longest time in which operations ");
         html.append("were due and none succeeded. Point at a bar for its seed.</p>\n");
         html.append(PageStyle.chart(OutagePicture.draw(sweep)));
         for (VariantStatistics variant : sweep.variants()) {
@@ -84,12 +83,12 @@ final class SummaryPage {
         html.append(counts());
         int givenUp = sweep.inSwarm().givenUp().size();
         if (givenUp > 0) {
-            html.append("; a budget has ended ").append(givenUp).append(" more");
+            html.append("; the budget ended ").append(givenUp).append(" more");
         }
         if (sweep.isPartial()) {
             html.append(
                     sweep.inSwarm().isOutOfBudget()
-                            ? "; a budget has ended the swarm, "
+                            ? "; the budget ended the swarm, "
                             : "; interrupted, ");
             html.append(sweep.seedCount()).append(" were wanted");
         }
@@ -102,7 +101,7 @@ final class SummaryPage {
         html.append(" · <a href=\"seeds.tsv\">every value of every seed</a> · ");
         html.append("<a href=\"summary.json\">these figures as JSON</a>");
         sweep.worst().ifPresent(run -> {
-            html.append("<br>worst seed ").append(run.seed()).append(", to see it in full: ");
+            html.append("<br>worst seed ").append(run.seed()).append(", replay with: ");
             html.append("<code>").append(Svg.escape(sweep.replayCommand(run.seed())));
             html.append("</code>");
         });
@@ -110,9 +109,8 @@ final class SummaryPage {
     }
 
     private void verdicts() {
-        html.append(
-                "<h2>How the runs ended</h2>\n<table><tr><th>verdict</th><th class=\"n\">seeds");
-        html.append("</th><th>share of all seeds there are, with 95% confidence</th></tr>\n");
+        html.append("<h2>Verdicts</h2>\n<table><tr><th>verdict</th><th class=\"n\">seeds");
+        html.append("</th><th>estimated share of all seeds, with 95% confidence</th></tr>\n");
         for (SeedRun.Ending ending : SeedRun.Ending.values()) {
             Share share = sweep.share(ending);
             html.append("<tr><td>").append(ending).append("</td><td class=\"n\">");
@@ -153,7 +151,7 @@ final class SummaryPage {
         html.append("<h3>")
                 .append(title)
                 .append("</h3>\n<div class=\"wide\"><table><tr><th></th><th>");
-        html.append("expectation</th><th>broken with</th>").append(VALUE_HEADS).append("</tr>\n");
+        html.append("expectation</th><th>failed with</th>").append(VALUE_HEADS).append("</tr>\n");
         List<OfExpectation> stops = sweep.stops(variant.label());
         stops.forEach(this::expectation);
         variant.checks().forEach(this::expectation);
@@ -213,7 +211,7 @@ final class SummaryPage {
         }
         html.append(
                 "<h2>Runs that did not pass</h2>\n<div class=\"wide\"><table><tr><th class=\"n\">seed");
-        html.append("</th><th>verdict</th><th>to see it in full</th></tr>\n");
+        html.append("</th><th>verdict</th><th>replay command</th></tr>\n");
         for (SeedRun run : runs.subList(0, Math.min(LISTED_MAX, runs.size()))) {
             html.append("<tr><td class=\"n\">").append(run.seed()).append("</td><td>");
             html.append(run.ending()).append(' ').append(Svg.escape(run.crash()));

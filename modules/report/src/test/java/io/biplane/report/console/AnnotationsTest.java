@@ -54,10 +54,10 @@ class AnnotationsTest {
                 List.of(broken(1), broken(2, RARE), broken(3, OFTEN), broken(4, OFTEN), crashed(5));
         assertThat(brief(of(new Sweep(header("a.yaml"), "1..5", 5, runs))))
                 .containsExactly(
-                        "Safety: two leaders: broken with 1 of 5 runs",
-                        "often: broken with 2 of 5 runs",
-                        "rare: broken with 1 of 5 runs",
-                        "kv.errors = 0: broken with 4 of 4 runs");
+                        "Safety: two leaders: failed in 1 of 5 runs",
+                        "often: failed in 2 of 5 runs",
+                        "rare: failed in 1 of 5 runs",
+                        "kv.errors = 0: failed in 4 of 4 runs");
     }
 
     @Test
@@ -84,10 +84,10 @@ class AnnotationsTest {
         List<SeedRun> runs = List.of(broken(1, absent, step), broken(2, absent, step, RARE));
         assertThat(brief(of(new Sweep(header("a.yaml"), "1..2", 2, runs))))
                 .containsExactly(
-                        "rare: broken with 1 of 2 runs",
-                        "drain: broken with 2 of 2 runs",
-                        "kv.errors = 0: broken with 2 of 2 runs",
-                        "snapshot: broken with 2 of 2 runs");
+                        "rare: failed in 1 of 2 runs",
+                        "drain: failed in 2 of 2 runs",
+                        "kv.errors = 0: failed in 2 of 2 runs",
+                        "snapshot: failed in 2 of 2 runs");
     }
 
     @Test
@@ -100,9 +100,9 @@ class AnnotationsTest {
                 List.of());
         assertThat(brief(Annotations.of(swarm, List.of())))
                 .containsExactly(
-                        "Safety: two leaders: broken with 1 of 1 runs",
-                        "rare: broken with 1 of 1 runs",
-                        "kv.errors = 0: broken with 1 of 1 runs");
+                        "Safety: two leaders: failed in 1 of 1 runs",
+                        "rare: failed in 1 of 1 runs",
+                        "kv.errors = 0: failed in 1 of 1 runs");
     }
 
     @Test
@@ -129,7 +129,7 @@ class AnnotationsTest {
         Swarm.File file = new Swarm.File(header("a.yaml"));
         Swarm swarm = new Swarm(List.of(file), "1", 1, List.of(run), List.of());
         assertThat(Annotations.of(swarm, List.of()).get(0).message())
-                .startsWith("rare: broken with 1 of 1 runs, seed 1 --draws-of 3: ");
+                .startsWith("rare: failed in 1 of 1 runs, seed 1 --draws-of 3: ");
         assertThat(swarm.sweep(file).replayCommand(1)).endsWith("--seed 1 --draws-of 3");
     }
 
@@ -143,7 +143,7 @@ class AnnotationsTest {
                 List.of(of("a.yaml", broken(1, RARE))),
                 List.of());
         assertThat(Annotations.of(swarm, List.of()).get(0).message())
-                .startsWith("rare: broken with 1 of 1 runs, seed 1 --nodes 7: ");
+                .startsWith("rare: failed in 1 of 1 runs, seed 1 --nodes 7: ");
     }
 
     private static List<String> brief(List<Annotation> annotations) {

@@ -180,8 +180,8 @@ class ConsoleTest {
         return List.of(
                 step("cut", StepOutcome.Ending.HAPPENED, false, ""),
                 step("move", StepOutcome.Ending.NO_EFFECT, false, "n4 has no replica of main.kv/1"),
-                step("dies#2", StepOutcome.Ending.NOBODY, true, "there was nobody to draw"),
-                step("dies#5", StepOutcome.Ending.NOBODY, true, "there was nobody to draw"));
+                step("dies#2", StepOutcome.Ending.NOBODY, true, "there was no node to choose"),
+                step("dies#5", StepOutcome.Ending.NOBODY, true, "there was no node to choose"));
     }
 
     private StepOutcome step(String id, StepOutcome.Ending ending, boolean isDrawn, String detail) {

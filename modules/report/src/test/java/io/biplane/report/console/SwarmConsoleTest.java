@@ -32,7 +32,7 @@ class SwarmConsoleTest {
     void a_builds_log_gets_a_row_each_minute() {
         assertThat(logged(true))
                 .containsExactly(
-                        "so far   6 of 15 runs, 60 s", "so far   12 of 15 runs, 1 broken, 120 s");
+                        "so far   6 of 15 runs, 60 s", "so far   12 of 15 runs, 1 failed, 120 s");
     }
 
     @Test

@@ -143,8 +143,8 @@ final class StoryTest {
                 .containsExactly(
                         "timeline: kill n2, over after 4.00 s",
                         "cluster: meanwhile: 3 lease moves",
-                        "cluster: nobody may serve main.kv/1 for 3.00 s, until n3 does at 8.000 s",
-                        "clients: kv: up to 3.00 s for a read (before, 99 of 100 took less than 3.0 ms)",
+                        "cluster: no node may serve main.kv/1 for 3.00 s, until n3 does at 8.000 s",
+                        "clients: kv: up to 3.00 s for a read (p99 before: 3.0 ms)",
                         "clients: kv: no answer for 3.0 s, until 8.000 s",
                         "clients: kv: 1 operation does not end ok (1 unknown), the last at 7.100 s");
     }
@@ -197,7 +197,7 @@ final class StoryTest {
         assertThat(story(List.of(step("crash", "kill n2", 6_000, 9_000), query), List.of()))
                 .containsExactly(
                         "timeline: kill n2, over after 3.00 s",
-                        "clients: kv: up to 40 ms for a read (before, 99 of 100 took less than 3.0 ms)",
+                        "clients: kv: up to 40 ms for a read (p99 before: 3.0 ms)",
                         "timeline: sql in main: SELECT 1");
     }
 
@@ -215,7 +215,7 @@ final class StoryTest {
                 .containsExactly(
                         "timeline: partition n1 | n9, over after 10.00 s",
                         "timeline: kill n2, over after 1.00 s",
-                        "clients: kv: up to 40 ms for a read (before, 99 of 100 took less than 3.0 ms)");
+                        "clients: kv: up to 40 ms for a read (p99 before: 3.0 ms)");
     }
 
     @Test
@@ -262,7 +262,7 @@ final class StoryTest {
         assertThat(story(List.of(step("early", "finalize main 24.1", 5_000, 5_001)), List.of()))
                 .containsExactly(
                         "timeline: finalize main 24.1, over after 1.0 ms",
-                        "cluster: as it should be: refused: 55000 too early");
+                        "cluster: as expected: refused: 55000 too early");
     }
 
     /** Nobody can tell whose the counts are, so they are told once. */

@@ -132,7 +132,7 @@ class SweepFilesTest {
         assertThat(PastRun.read(folder).variants().get(0).entries().values())
                 .filteredOn(entry -> !entry.text().isEmpty())
                 .extracting(entry -> entry.name() + ": " + entry.text())
-                .containsExactly("kv.errors = 0 (s): broken with 1 of 2, undecided with 1");
+                .containsExactly("kv.errors = 0 (s): failed with 1 of 2, undecided with 1");
     }
 
     private static SeedRun run(long seed, Threshold bound, String step, Outcome outcome) {

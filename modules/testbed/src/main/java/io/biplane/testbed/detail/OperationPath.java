@@ -111,9 +111,9 @@ public record OperationPath(
         /** Ranges and leaseholders are looked up. */
         ROUTE("looks for the range"),
         /** A replica was asked. */
-        ASK("waits for an answer of"),
+        ASK("waits for an answer from"),
         /** A replica has refused; who has asked it asks another, perhaps after a pause. */
-        REFUSED("was refused and looks for who may serve"),
+        REFUSED("was refused and looks for the leaseholder of"),
         LEASE("waits for the lease of"),
         LATCH("waits for a latch on"),
         EVALUATE("is evaluated in"),

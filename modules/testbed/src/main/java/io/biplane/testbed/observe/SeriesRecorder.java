@@ -47,13 +47,14 @@ final class SeriesRecorder {
         changes(
                 "reconnects",
                 "Reconnects",
-                "A client lost its session and made a new one, on the same node or another: connect, authenticate, go on.",
+                "A client lost its session and opened a new one, on the same node or another.",
                 TestbedChange.SessionMoved.class,
                 TestbedChange.ClientReconnected.class);
         changes(
                 "flow_reruns",
                 "Flow reruns",
-                "A query that several nodes worked on was refused, cut or in doubt, and ran again on its gateway alone.",
+                "A flow of a distributed query was refused, was cut off or read an uncertain"
+                        + " value, and the query ran again on its gateway alone.",
                 SqlServerChange.FlowRerun.class);
     }
 
@@ -61,7 +62,8 @@ final class SeriesRecorder {
         changes(
                 "heartbeats_missed",
                 "Missed heartbeats",
-                "A node could not renew its liveness record in time; its epoch leases hang on it.",
+                "A node could not renew its liveness record in time; its epoch leases depend"
+                        + " on that record.",
                 KvServerChange.HeartbeatFailed.class);
         changes(
                 "epochs_raised",
@@ -71,22 +73,23 @@ final class SeriesRecorder {
         changes(
                 "elections",
                 "Elections",
-                "A range's Raft group got another leader; writes wait until there is one.",
+                "A range's Raft group elected a new leader; writes wait until there is one.",
                 KvServerChange.LeaderElected.class);
         changes(
                 "leases_expired",
                 "Expired leases",
-                "A range's lease ran out before somebody else took it: nobody could serve meanwhile.",
+                "A range's lease expired before another node took it; no node could serve the"
+                        + " range meanwhile.",
                 KvServerChange.LeaseExpired.class);
         changes(
                 "lease_moves",
                 "Lease moves",
-                "A range's lease changed hands; requests to the range wait meanwhile.",
+                "A range's lease moved to another node; requests to the range wait meanwhile.",
                 KvServerChange.LeaseTransferred.class);
         changes(
                 "redirects",
                 "Redirects",
-                "A request went to a node that no longer holds the lease and was sent on.",
+                "A request went to a node that no longer holds the lease, and was redirected.",
                 KvChange.RequestRedirected.class);
     }
 
@@ -109,12 +112,12 @@ final class SeriesRecorder {
         wait(
                 "disk_waits",
                 "Disk waits",
-                "A write waited 10 ms and more until its leaseholder's log was durable.",
+                "A write waited 10 ms or more until its leaseholder's log was durable.",
                 Waited.DISK);
         wait(
                 "processor_waits",
                 "CPU waits",
-                "A request waited 1 ms and more for a processor, or stood still with its machine.",
+                "A request waited 1 ms or more for a processor, or its machine was paused.",
                 Waited.PROCESSOR);
     }
 
@@ -122,22 +125,22 @@ final class SeriesRecorder {
         changes(
                 "cold_ranges",
                 "Cold ranges",
-                "Where a range is had to be looked up.",
+                "The range's location was not cached.",
                 KvChange.RangeCacheMissed.class);
         changes(
                 "cold_tables",
                 "Cold tables",
-                "A table's descriptor had to be read.",
+                "The table's descriptor was not cached.",
                 SqlServerChange.DescriptorCacheMissed.class);
         changes(
                 "cold_plans",
                 "Cold plans",
-                "A statement had to be planned afresh.",
+                "The statement's plan was not cached.",
                 SqlServerChange.PlanMissed.class);
         changes(
                 "cold_users",
                 "Cold users",
-                "A user had to be read to let a client in.",
+                "The user's record was not cached at login.",
                 SqlServerChange.UserCacheMissed.class);
     }
 
