@@ -206,7 +206,7 @@ final class WorkerActor extends AbstractBehavior<ToWorker> {
     private Behavior<ToWorker> onLost() {
         part.news()
                 .accept("lost " + part.settings().coordinator()
-                        + "; results are kept, and it is looked for anew");
+                        + "; keeping the results and trying to reconnect");
         return end(SwarmWorker.Ending.LOST);
     }
 

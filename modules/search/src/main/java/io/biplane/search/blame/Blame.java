@@ -90,12 +90,13 @@ public record Blame(
                 100 * turn.before().probability(),
                 100 * turn.after().probability());
         String kept = keepsSteps
-                ? "; the steps were not drawn anew, as the run's file is gone or was changed"
+                ? "; the steps were not sampled again, because the run's file is gone or has changed"
                 : "";
         Share first = moments.get(0).failed();
         if (isBound() && first.low() < BOUND_TO_AT_LEAST) {
-            return first.count() + " of " + first.total() + " futures fail from the beginning,"
-                    + " which are too few to tell whether all would; try more --futures, or have biplane shrink find what it takes"
+            return first.count() + " of " + first.total()
+                    + " futures fail from the beginning, too few to decide whether all would; use"
+                    + " more --futures, or run biplane shrink to find the conditions"
                     + kept;
         }
         if (isBound() && keepsSteps) {
@@ -104,15 +105,16 @@ public record Blame(
         if (isBound()) {
             return "there is no way back from the beginning: it fails "
                     + (first.count() < first.total() ? "nearly " : "")
-                    + "whatever is drawn from 0 s on, with the cluster, loads and conditions that its seed has drawn; what that takes is found by biplane shrink";
+                    + "whatever the random choices after 0 s are, given the cluster, loads and"
+                    + " conditions that its seed chose; biplane shrink finds which of them matter";
         }
         if (isDecidedLater()) {
-            return "as far as these futures show, nothing until the horizon decides it, but what"
-                    + " is drawn while the cluster recovers; give the file a later horizon" + kept;
+            return "in these futures, the failure depends only on random choices during the"
+                    + " recovery after the horizon; give the file a later horizon" + kept;
         }
         String anyway = needsNoBadLuck()
                 ? "; from the beginning " + first.count() + " of " + first.total()
-                        + " futures fail too, and biplane shrink finds what that takes"
+                        + " futures fail too, and biplane shrink finds the conditions"
                 : "";
         return turn.isClear()
                 ? "point of no return: " + change + anyway + kept

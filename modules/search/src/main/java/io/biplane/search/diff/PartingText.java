@@ -19,12 +19,12 @@ public final class PartingText {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "the runs part at %s, after %d events that are the same",
+                "the runs diverge at %s, after %d equal events",
                 time(parting.atNanos()),
                 parting.sameCount()));
         if (!parting.before().isEmpty()) {
             lines.add("");
-            lines.add("the last that are the same");
+            lines.add("the last equal events");
             parting.before().forEach(event -> lines.add("  " + event.line()));
         }
         branch(parting.first(), parting.second(), lines);

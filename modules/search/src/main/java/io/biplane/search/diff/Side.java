@@ -40,7 +40,7 @@ public record Side(String name, ScenarioFile file, Optional<ReplayLine> recorded
             throw new CommandFailure(
                     ExitCode.DIVERGED,
                     folder + " was recorded by build " + line.buildId() + ", and this is " + buildId
-                            + ", which may take another course; use that one, or run it anew: "
+                            + ", which may diverge; use that build, or run it again: "
                             + line.command().replaceFirst("replay", "run"));
         }
         return new Side(folder.toString(), past.file(), Optional.of(line));
@@ -63,8 +63,8 @@ public record Side(String name, ScenarioFile file, Optional<ReplayLine> recorded
                 .ifPresent(digests -> {
                     throw new CommandFailure(
                             ExitCode.DIVERGED,
-                            name + " takes another course than when it was recorded: trace "
-                                    + digest + ", recorded " + digests.get(variant));
+                            name + " diverges from its recording: trace " + digest + ", recorded "
+                                    + digests.get(variant));
                 });
     }
 }

@@ -88,11 +88,11 @@ public record Answer(List<String> troubles, List<Outage> outages, List<Explained
             case DISK -> now.map(state -> "the disk of " + who + " is " + since(state));
             case PROCESSOR -> now.map(state -> "the processors of " + who + " are " + since(state));
             case LEASE ->
-                now.isPresent() ? Optional.empty() : Optional.of("nobody may serve " + who);
+                now.isPresent() ? Optional.empty() : Optional.of("no node may serve " + who);
             case LEADER ->
                 now.isPresent()
                         ? Optional.empty()
-                        : Optional.of("nobody leads the Raft group of " + who);
+                        : Optional.of("no node leads the Raft group of " + who);
             case DESCRIPTOR_LEASE ->
                 now.map(wait -> "schema changes wait for the descriptor lease of " + who
                         + ", since " + seconds(wait.fromNanos()));

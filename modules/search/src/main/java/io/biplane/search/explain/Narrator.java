@@ -58,8 +58,7 @@ public final class Narrator {
         troubles.add("At " + Answer.seconds(atNanos) + ":");
         answer.troubles().forEach(trouble -> troubles.add("  " + trouble));
         if (answer.troubles().isEmpty()) {
-            troubles.add("  every node is live, and every range has a leader and somebody who "
-                    + "serves");
+            troubles.add("  every node is live, and every range has a leader and a leaseholder");
         }
         return troubles;
     }

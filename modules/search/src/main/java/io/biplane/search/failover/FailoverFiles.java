@@ -9,9 +9,10 @@ import java.util.Locale;
 /** What was measured, for programs and as pictures. */
 public final class FailoverFiles {
     private static final String READING =
-            "A line a phase: the shortest time on the left, the longest on the right, so that the middle "
-                    + "is the median. Times are since the node went; of answers, how long they took. A bar in a phase's "
-                    + "colour is what is published of it, a thin line its upper end.";
+            "Each line is a phase, with its times sorted from the shortest on the left to"
+                    + " the longest on the right, so the middle is the median. Times count from the"
+                    + " node's failure, except for latencies. A bar in a phase's colour is its"
+                    + " published range, and a thin line is a published upper limit.";
 
     private FailoverFiles() {}
 
@@ -39,7 +40,7 @@ public final class FailoverFiles {
     /** A page with a picture for each cell. */
     public static String page(String table, List<Cell> cells) {
         return DistributionPage.render(
-                "When nodes fail, or go",
+                "Node failures and departures",
                 READING,
                 table,
                 cells.stream().map(FailoverFiles::section).toList());

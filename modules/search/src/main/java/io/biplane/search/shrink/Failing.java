@@ -52,8 +52,8 @@ public record Failing(
             command.addAll(line.overrides());
             throw new CommandFailure(
                     ExitCode.DIVERGED,
-                    "the run takes another course than when it was recorded" + builds + verb
-                            + " the file: " + String.join(" ", command));
+                    "the run diverges from its recording" + builds + verb + " the file: "
+                            + String.join(" ", command));
         }
     }
 

@@ -252,7 +252,7 @@ final class RareDecisions {
     /** A line for each kind that a file leaves to its seed; its story names none of those. */
     static List<String> unsettled(Scenario scenario) {
         return drawnBySeed(scenario).stream()
-                .map(kind -> "the seed still draws "
+                .map(kind -> "the seed still decides "
                         + switch (kind) {
                             case BUGGIFY -> "when points of buggify fire";
                             case LOSSES -> "which packets are lost";

@@ -55,7 +55,7 @@ final class Sentences {
                     "$1 leaves $2 and connects to $3"),
             Wording.of(
                     "\\S+ client.reconnected client=(\\S+) from=\\S+ to=(\\S+)",
-                    "$1 connects to $2 anew"),
+                    "$1 reconnects to $2"),
             Wording.of("(\\S+) clock.unreliable reason=(.*)", "$1 finds its clock unreliable: $2"),
             Wording.of(
                     "(\\S+) breaker.tripped range=(\\S+) node=(\\S+)",
@@ -161,7 +161,7 @@ final class Sentences {
             Wording.of(
                     "(\\S+) VoteReply.*? term=(\\d+), granted=true.*",
                     "votes for %s in term $2 of $1"),
-            Wording.of("(\\S+) TimeoutNow.*", "tells %s to stand for election in $1"),
+            Wording.of("(\\S+) TimeoutNow.*", "asks %s to start an election in $1"),
             Wording.of("(\\S+) InstallSnapshot.*", "offers %s a snapshot of $1"));
 
     /** An item of an envelope: the id of its range, and its message of Raft. */

@@ -96,10 +96,10 @@ public final class Shrinking {
         // Written first: whatever happens from here on, the file is there.
         result.write(title, List.of("replay: " + replay, ""), text, environment.out());
         if (!isInterrupted) {
-            say("making its run again, to tell it and to confirm it in a new process");
+            say("repeating the run to summarize it and to confirm it in a new process");
         }
         List<String> told =
-                isInterrupted ? List.of("interrupted before it was told") : smallest.story();
+                isInterrupted ? List.of("interrupted before it was summarized") : smallest.story();
         List<String> head = new ArrayList<>(List.of("replay: " + replay, ""));
         head.addAll(told);
         result.write(title, head, text, environment.out());

@@ -85,7 +85,7 @@ public record Corpus(Path path) {
 
         String words() {
             return "seed " + seed + " of " + file
-                    + (drawsOf.isEmpty() ? "" : " with the draws of " + drawsOf);
+                    + (drawsOf.isEmpty() ? "" : " with --draws-of " + drawsOf);
         }
 
         String line() {
@@ -201,12 +201,12 @@ public record Corpus(Path path) {
             WholeFile.write(path, text);
         }
         if (!held.isEmpty()) {
-            tell.accept("broken before, held now, and forgotten: " + some(held)
-                    + ". A file that has changed may only have drawn otherwise");
+            tell.accept("failed before, passed now, and removed from the corpus: " + some(held)
+                    + ". If the file has changed, the seed may only have made other choices");
         }
         if (!undecided.isEmpty()) {
-            tell.accept("broken before, and neither held nor broken now: " + some(undecided) + ". "
-                    + path + " keeps it, and the next swarm runs it with the same draws");
+            tell.accept("failed before, and undecided now: " + some(undecided) + ". " + path
+                    + " keeps it, and the next swarm runs it with the same choices");
         }
     }
 
@@ -287,15 +287,15 @@ public record Corpus(Path path) {
         for (Entry entry :
                 ofSwarm.stream().filter(one -> one.flags().equals(flags)).toList()) {
             if (!isPossible.test(entry)) {
-                tell.accept("broken before, and not possible in the file as it is now: "
-                        + entry.words() + "; remove its line from " + path);
+                tell.accept("failed before, and not possible in the current file: " + entry.words()
+                        + "; remove its line from " + path);
                 continue;
             }
             Entry before = chosen.get(entry.name());
             boolean isOther = before != null && !before.drawsOf().equals(entry.drawsOf());
             if (isOther) {
                 tell.accept(path + " has another failure of seed " + entry.seed() + " of "
-                        + entry.file() + ", with other draws; it is run once this one holds");
+                        + entry.file() + ", with other choices; it runs once this one passes");
             }
             if (before == null || isOther || !entry.isOnlyListed()) {
                 chosen.put(entry.name(), entry);
@@ -313,7 +313,8 @@ public record Corpus(Path path) {
             }
         }
         if (!passedOver.isEmpty()) {
-            tell.accept("broken before with other flags, and not run so now: " + some(passedOver));
+            tell.accept("failed before with other flags, and not run with them now: "
+                    + some(passedOver));
         }
         return chosen.values();
     }
@@ -331,7 +332,7 @@ public record Corpus(Path path) {
         List<String> missed = new ArrayList<>();
         List<String> waiting = explores ? waiting(entries, runs, orders) : List.of();
         if (!waiting.isEmpty()) {
-            missed.add("corpus: broken before, and not run so now: " + some(waiting)
+            missed.add("corpus: failed before, and not run in that way now: " + some(waiting)
                     + "; run the gate again, or remove the line from " + path);
         }
         List<String> undecided = runs.stream()
@@ -341,7 +342,7 @@ public record Corpus(Path path) {
                         known(entries.stream().filter(entry -> entry.isOf(run)).toList()).stream())
                 .toList();
         if (!undecided.isEmpty()) {
-            missed.add("corpus: broken before, and undecided now: " + some(undecided)
+            missed.add("corpus: failed before, and undecided now: " + some(undecided)
                     + "; let it come to a verdict, or remove the line from " + path);
         }
         return missed;
@@ -378,9 +379,9 @@ public record Corpus(Path path) {
         others.removeAll(List.of(buildId, UNKNOWN_BUILD));
         return others.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        path() + " has seeds that were broken with another build ("
-                                + String.join(", ", others)
-                                + "); they may take another course now. To keep a failure, keep what 'biplane shrink' makes of it");
+                : Optional.of(path() + " has seeds that failed with another build ("
+                        + String.join(", ", others)
+                        + "); their runs may differ now. To keep a failure, keep the file that 'biplane"
+                        + " shrink' writes for it");
     }
 }

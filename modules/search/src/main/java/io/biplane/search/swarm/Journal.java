@@ -228,7 +228,7 @@ public record Journal(Path path) {
         return begun.map(folder -> CommandFailure.usage(told.getMessage()
                         + "; what was found is kept: "
                         + CommandFailure.remedy(failure, "name another --out")
-                        + ", and go on with --resume "
+                        + ", and continue with --resume "
                         + folder))
                 .orElse(told);
     }

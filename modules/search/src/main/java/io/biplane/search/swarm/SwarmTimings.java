@@ -46,8 +46,8 @@ public record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<St
         }
         return String.format(
                 Locale.ROOT,
-                "%.0f seeds per core-hour x %.0f virtual seconds x %.0f events a second; %.2f"
-                        + " CPU-seconds a seed, %.0f%% of them simulating, %.0f%% collecting"
+                "%.0f seeds per core-hour x %.0f virtual seconds x %.0f events per second;"
+                        + " %.2f CPU-seconds per seed, %.0f%% of them simulating, %.0f%% collecting"
                         + " garbage, the rest mostly compiling; %s",
                 work.runs * HOUR_NANOS / work.cpuNanos,
                 work.virtualNanos / 1e9 / work.runs,

@@ -72,7 +72,7 @@ public record Workers(
 
         ImpossibleDraw(Job job, InvalidScenario drawn) {
             super(
-                    job.file() + " with seed " + job.seed() + " draws what cannot happen: "
+                    job.file() + " with seed " + job.seed() + " chooses an impossible value: "
                             + drawn.problems().get(0).message(),
                     drawn);
         }

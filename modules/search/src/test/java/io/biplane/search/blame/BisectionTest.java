@@ -67,9 +67,9 @@ class BisectionTest {
 
         assertThat(blame(bisection).lines())
                 .endsWith(
-                        "point of no return: between 28.000s and 28.500s the probability of failing"
-                                + " rises from 7% to 100%; from the beginning 28 of 30 futures fail"
-                                + " too, and biplane shrink finds what that takes",
+                        "point of no return: between 28.000s and 28.500s the probability of"
+                                + " failing rises from 7% to 100%; from the beginning 28 of 30 futures"
+                                + " fail too, and biplane shrink finds the conditions",
                         "  kill n1");
         assertThat(blame(search(64 * SECOND, 8, at -> 28)).verdict())
                 .startsWith("there is no way back from the beginning");

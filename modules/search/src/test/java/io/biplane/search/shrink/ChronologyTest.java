@@ -150,7 +150,7 @@ class ChronologyTest {
         assertThat(Sentences.change("clients-kv", "session.moved client=kv-3 from=n3 to=n2"))
                 .isEqualTo("kv-3 leaves n3 and connects to n2");
         assertThat(Sentences.change("clients-kv", "client.reconnected client=kv-3 from=n2 to=n2"))
-                .isEqualTo("kv-3 connects to n2 anew");
+                .isEqualTo("kv-3 reconnects to n2");
     }
 
     @Test
@@ -166,11 +166,11 @@ class ChronologyTest {
                 """);
 
         assertThat(told)
-                .containsOnlyOnce("the seed still draws")
-                .startsWith("the seed still draws which packets are lost; ")
+                .containsOnlyOnce("the seed still decides")
+                .startsWith("the seed still decides which packets are lost; ")
                 .contains(
                         "an actor runs before one that was ready earlier (kernel.interleaving/9=1)",
-                        " a node leaves a round of gossip out (buggify.gossip.skipped/2=1)");
+                        " a node skips a round of gossip (buggify.gossip.skipped/2=1)");
     }
 
     /** Disks that say a write is durable and keep none. */

@@ -112,10 +112,7 @@ class CorpusTest {
                 told::add);
 
         assertThat(corpus.read()).hasSize(1);
-        assertThat(told)
-                .singleElement()
-                .asString()
-                .contains("neither held nor broken now: seed 1 of a.yaml");
+        assertThat(told).singleElement().asString().contains("undecided now: seed 1 of a.yaml");
     }
 
     @Test
@@ -132,7 +129,10 @@ class CorpusTest {
         corpus.update(List.of(run(link, SwarmRun.Verdict.HELD)), "dev", List.of(), told::add);
 
         assertThat(corpus.read()).isEmpty();
-        assertThat(told).singleElement().asString().contains("forgotten: seed 1 of " + file);
+        assertThat(told)
+                .singleElement()
+                .asString()
+                .contains("removed from the corpus: seed 1 of " + file);
     }
 
     @Test

@@ -27,8 +27,8 @@ class CostTest {
                 200, 12_000 * SECOND, 6_000_000, 100 * SECOND, 88 * SECOND, 3 * SECOND);
 
         assertThat(new SwarmTimings(51 * SECOND, work, new TreeMap<>()).words())
-                .isEqualTo("7200 seeds per core-hour x 60 virtual seconds x 500 events a second;"
-                        + " 0.50 CPU-seconds a seed, 88% of them simulating, 3% collecting"
+                .isEqualTo("7200 seeds per core-hour x 60 virtual seconds x 500 events per second;"
+                        + " 0.50 CPU-seconds per seed, 88% of them simulating, 3% collecting"
                         + " garbage, the rest mostly compiling; 51.0s wall");
     }
 }
