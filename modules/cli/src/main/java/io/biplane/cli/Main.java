@@ -54,7 +54,7 @@ public final class Main {
             environment
                     .err()
                     .print(
-                            "biplane: cannot write to standard output; make room, or send it elsewhere\n");
+                            "biplane: cannot write to standard output; free some disk space, or redirect it\n");
             code = code == ExitCode.OK.number() ? ExitCode.USAGE.number() : code;
         }
         environment.err().flush();
@@ -93,9 +93,8 @@ public final class Main {
             if (interruption.signal() == Interruption.Effect.END_NOW) {
                 Runtime.getRuntime().halt(ExitCode.INTERRUPTED.number());
             }
-            err.print("\n"
-                    + "biplane: ending, and writing what there is to write; Ctrl-C again ends at"
-                    + " once\n");
+            err.print(
+                    "\nbiplane: stopping and writing partial results; press Ctrl-C again to exit at once\n");
             err.flush();
         });
     }

@@ -34,7 +34,7 @@ class BrokenCheckTest {
                 .contains("  explain biplane explain ");
         assertThat(out(1, "check", run))
                 .containsSubsequence("ok transfer", "ok read-final")
-                .contains("not judged here, and broken in the run: bank.max");
+                .contains("failed in the run, and not checked here: bank.max");
         assertThat(out(1, "check", run, "--json")).contains("\"broken_beside\":[\"bank.max");
         assertThat(out(0, "explain", run))
                 .containsSubsequence(

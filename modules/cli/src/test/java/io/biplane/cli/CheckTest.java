@@ -146,7 +146,7 @@ class CheckTest {
                 {"process":0,"type":"ok","f":"read","value":[1,null],"time":6,"load":"kv"}
                 """);
         assertThat(session.run("check", file.toString())).isEqualTo(2);
-        assertThat(session.err()).contains("name it with --model", "registers", "list-append");
+        assertThat(session.err()).contains("choose one with --model", "registers", "list-append");
         Session kv = new Session();
         assertThat(kv.run("check", file.toString(), "--load", "kv")).isEqualTo(1);
         // Events keep their numbers.
@@ -176,7 +176,7 @@ class CheckTest {
                 """);
         assertThat(session.run("check", "-")).isEqualTo(1);
         assertThat(session.err()).contains("checking as bank");
-        assertThat(session.out()).contains("1 fault; judged: 2 reads", "wrong-total");
+        assertThat(session.out()).contains("1 fault; checked: 2 reads", "wrong-total");
     }
 
     @Test
@@ -230,12 +230,13 @@ class CheckTest {
                 "-m list-append --level snapshot     | there is no level 'snapshot'",
                 "-m availability                     | model availability needs --longest-gap DURATION",
                 "-m latency                          | model latency needs --budget SPEC",
-                "-m registers --total 5              | --total means nothing to registers; it is for linear-bank, bank",
-                "-m bank --steps 5                   | --steps means nothing to bank; it is for registers",
+                "-m registers --total 5              | --total does not apply to"
+                        + " registers; it is for linear-bank, bank",
+                "-m bank --steps 5                   | --steps does not apply to bank; it is for registers",
                 "-m availability --longest-gap 5     | '5' has no unit",
                 "-m registers --max-offset 5         | '5' has no unit",
                 "-m registers --memory 5             | '5' is no size such as 512MiB",
-                "-m registers --memory 0MiB          | must be more than nothing",
+                "-m registers --memory 0MiB          | must be greater than 0",
                 "-m registers --steps many           | 'many' is no number",
                 "-m latency --budget p99             | 'p99' is no budget such as p99<400ms",
                 "-m latency --budget p0<1s           | has no percentile",

@@ -108,7 +108,7 @@ class ExplainTest {
                     .isEqualTo(0);
             assertThat(session.out())
                     .contains("At " + at + ".000 s")
-                    .doesNotContain("nobody may serve", "nobody leads");
+                    .doesNotContain("no node may serve", "no node leads");
         }
     }
 
@@ -228,14 +228,14 @@ class ExplainTest {
     void when_thereIsNoSuchTimeOrOperation_then_itIsSaidAtOnceAndTheCodeIs2() throws Exception {
         int last = Files.readAllLines(Path.of(run, "history.jsonl")).size();
 
-        assertRefused("5s lies outside the run, which goes from 0s to 4.000s", "--at", "5s");
+        assertRefused("5s is outside the run, which lasts from 0s to 4.000s", "--at", "5s");
         assertRefused("--at: ", "--at", "soon");
         assertRefused("there is no operation 0; history.jsonl has lines 1 to " + last, "--op", "0");
         assertRefused("there is no operation " + (last + 1), "--op", String.valueOf(last + 1));
         assertRefused("is a read of the final state", "--op", String.valueOf(last));
         assertRefused("'x' is not a whole number", "--op", "x");
-        assertRefused("ask one", "--op", "1", "--at", "1s");
-        assertRefused("ask one", "--op", "1", "--follow", "op=1");
+        assertRefused("exclude each other", "--op", "1", "--at", "1s");
+        assertRefused("exclude each other", "--op", "1", "--follow", "op=1");
         assertRefused("'op' is none of txn=…, range=…, client=…, op=…", "--follow", "op");
         assertRefused("'node=n1' is none of txn=…, range=…", "--follow", "node=n1");
         assertRefused("'x' is not a line's number", "--follow", "op=x");

@@ -232,7 +232,7 @@ final class FailoverTest {
             {"--failures", "0", "--failures 0 is not between 1 and 10000"},
             {"--only", "fire", "--only fire is no kind; there are kill, power_off"},
             {"--seed", "-3", "--seed has to be 0 or more"},
-            {"--seed", "" + Long.MAX_VALUE, "leaves no seeds for the failures"},
+            {"--seed", "" + Long.MAX_VALUE, "leaves no seeds for the later trials"},
             {"--out", "" + folder, "name another file with --out"},
             {"--csv", "" + folder.resolve("no/such.csv"), "name another file with --csv"},
         }) {

@@ -270,7 +270,7 @@ class FlagsTest {
 
         assertThat(replay.out())
                 .contains("    1.0s ", "fault drain n3", "stopped at 1.200000s, event ")
-                .doesNotContain("    2.0s ", "PASSED", "behind its horizon");
+                .doesNotContain("    2.0s ", "PASSED", "after the horizon");
         assertThat(folder.resolve("store")).doesNotExist();
     }
 
@@ -279,7 +279,7 @@ class FlagsTest {
         Session replay = session();
         replay.run("replay", small().toString(), "--until", "1h");
 
-        assertThat(replay.out()).contains("--until stops no run behind its horizon");
+        assertThat(replay.out()).contains("--until has no effect after the horizon");
     }
 
     @Test
@@ -317,7 +317,7 @@ class FlagsTest {
 
         Session wrong = session();
         assertThat(wrong.run("replay", small().toString(), "--from", "1s")).isEqualTo(2);
-        assertThat(wrong.err()).contains("--from goes with --step");
+        assertThat(wrong.err()).contains("--from needs --step");
     }
 
     private static List<String> events(Session session) {
@@ -361,7 +361,7 @@ class FlagsTest {
         Files.delete(run.resolve("report.html"));
         Session other = session();
         assertThat(other.run("report", run.toString())).isEqualTo(5);
-        assertThat(other.err()).contains("took another course", "nothing was written");
+        assertThat(other.err()).contains("diverged", "nothing was written");
         assertThat(run.resolve("report.html")).doesNotExist();
         assertThat(session().run("report", run.toString(), "--format", "pdf")).isEqualTo(2);
     }
@@ -383,7 +383,7 @@ class FlagsTest {
 
         Files.writeString(file, SMALL);
         assertThat(session().run("report", run.toString(), "--format", "junit")).isEqualTo(1);
-        assertThat(run.resolve("junit.xml")).content().contains(">scenario.yaml:");
+        assertThat(run.resolve("junit.xml")).content().contains("\nscenario.yaml:");
     }
 
     @Test

@@ -121,7 +121,7 @@ class OverridesTest {
         assertThat(draws(changed).subList(0, 100)).isEqualTo(expected);
         assertThat(changed.out())
                 .contains("/5=200000 of 0..200000, in place of " + drawn.get(5).split("=")[1]);
-        assertThat(changed.err()).contains("no stream 'tpc' has drawn", ", tcp, ");
+        assertThat(changed.err()).contains("no stream 'tpc' made a random choice", ", tcp, ");
     }
 
     @Test
@@ -159,7 +159,7 @@ class OverridesTest {
         assertThat(small)
                 .containsPattern(
                         "decisions: \\[buggify=0(, buggify.support.asked_late/\\d+=1){2,3}]")
-                .contains("a store asks its peers for support a second later (");
+                .contains("a store asks its peers for support one second late (");
     }
 
     /** Each read that goes would give the one draw that matters to another packet. */

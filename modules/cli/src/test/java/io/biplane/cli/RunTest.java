@@ -85,7 +85,8 @@ class RunTest {
         assertThat(diverged.run("replay", run.toString(), "-q")).isEqualTo(5);
         assertThat(diverged.err())
                 .contains(
-                        "the replay diverged", "the traces part after the last checkpoint, at 0s");
+                        "the replay diverged",
+                        "the traces diverge after the last checkpoint, at 0s");
     }
 
     @Test
@@ -132,7 +133,8 @@ class RunTest {
                 checkpoints, recorded.replaceAll("(?m)^\\t([12]0)\\t.*$", "\t$1\tanother"));
         Session diverged = session();
         assertThat(diverged.run("replay", run.toString(), "-q")).isEqualTo(5);
-        assertThat(diverged.err()).contains("the traces part between 0s and 10s of virtual time");
+        assertThat(diverged.err())
+                .contains("the traces diverge between 0s and 10s of virtual time");
     }
 
     /** The account goes to standard error, and the run is the one it was. */
@@ -207,7 +209,7 @@ class RunTest {
         assertThat(check.run("check", folder.resolve("store/latest").toString()))
                 .as(check.out())
                 .isZero();
-        assertThat(check.out()).contains("broken, as expected");
+        assertThat(check.out()).contains("failed, as expected");
     }
 
     @Test

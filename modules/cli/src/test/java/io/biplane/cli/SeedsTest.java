@@ -80,11 +80,11 @@ class SeedsTest {
                 .containsSubsequence(
                         "         1  PASSED", "         3  PASSED", "         4  FAILED")
                 .contains("PASSED              2 of 3")
-                .contains("broken with 1 of 3", "worst   seed 4, FAILED", "small.yaml --seed 4")
+                .contains("failed with 1 of 3", "worst   seed 4, FAILED", "small.yaml --seed 4")
                 .contains("store/latest/summary.html")
                 .containsOnlyOnce("::error")
                 .containsPattern(
-                        "::error file=.*small.yaml,line=9,col=\\d+::.*broken with 1 of 3 runs, seed 4: ");
+                        "::error file=.*small.yaml,line=9,col=\\d+::.*failed in 1 of 3 runs, seed 4: ");
         assertThat(summary).contains("\"seeds\" : \"1,3..4\"", "\"worst_seed\" : 4");
 
         assertThat(table).hasSize(4).allMatch(line -> line.length == table.get(0).length);
@@ -219,7 +219,7 @@ class SeedsTest {
             line.addAll(List.of(flags));
             Session session = session();
             assertThat(session.run(line.toArray(String[]::new))).isEqualTo(2);
-            assertThat(session.err()).contains("one run; take --seed N");
+            assertThat(session.err()).contains("a single run; choose one with --seed N");
         }
         assertThat(folder.resolve("store")).doesNotExist();
     }
@@ -235,7 +235,7 @@ class SeedsTest {
         assertThat(session.run("run", drawn.toString(), "--seeds", good + "," + bad))
                 .isEqualTo(4);
         assertThat(session.err())
-                .contains("seed " + bad + " draws what cannot happen", "drawn.yaml:6:");
+                .contains("seed " + bad + " chooses an impossible value", "drawn.yaml:6:");
         assertThat(folder.resolve("store")).doesNotExist();
     }
 
@@ -278,10 +278,10 @@ class SeedsTest {
                         "0"))
                 .as(hurried.out())
                 .isEqualTo(4);
-        assertThat(hurried.out()).contains("draws what cannot happen");
+        assertThat(hurried.out()).contains("chooses an impossible value");
         assertThat(folder.resolve("store/current/summary.json"))
                 .content()
-                .contains("draws what cannot happen");
+                .contains("chooses an impossible value");
         assertThat(Files.readAllLines(folder.resolve("store/current/results.jsonl")))
                 .hasSize(64);
     }
@@ -319,7 +319,7 @@ class SeedsTest {
                     address);
 
             assertThat(code).as(hurried.out() + hurried.err()).isEqualTo(4);
-            assertThat(hurried.out()).contains("draws what cannot happen");
+            assertThat(hurried.out()).contains("chooses an impossible value");
         } finally {
             worker.destroyForcibly().waitFor();
         }

@@ -86,7 +86,7 @@ class SetFlagTest {
                 "faults=power_off",
                 "has no power_off, so all its steps are left out; it has: kill"
             },
-            {"0", "clusters.e.version=24.3", "is judged: none of it is for version=24.3"},
+            {"0", "clusters.e.version=24.3", "is checked: none of it is for version=24.3"},
             {"4", "clusters.e.nodes=many", "'many'"},
             {"4", "clusters.e.regions=[a", "not YAML"},
         };

@@ -87,7 +87,8 @@ public class StoppedRunTest {
                 .containsPattern("invariant +DurableStaysDurable: .* \\(in the Raft group of"
                         + " \\w+\\.\\S+, on n3, event \\d+; n3 had lost synced writes, which Raft need not survive\\),"
                         + " first at 1\\.\\d+s")
-                .contains("FAILED", "what it expects is not judged", "  explain biplane explain ")
+                .contains(
+                        "FAILED", "its expectations are not checked", "  explain biplane explain ")
                 .doesNotContain("simulator failed", "raft_safety", "kv.p99", "virtual time");
         assertThat(latest().resolve("history.jsonl")).content().contains("\"write\"");
         assertThat(latest().resolve("junit.xml")).content().contains("failures=\"1\"");
@@ -110,9 +111,9 @@ public class StoppedRunTest {
                 """).toString();
         ScenarioEngine engine = breakingAfter(4_000_000_000L, scenario -> true);
 
-        assertThat(told(engine, 1, "run", file, "--seed=1"))
+        assertThat(told(engine, 1, "run", file, "--seed=1", "--summary=full"))
                 .contains("kv had no answer from 1.0s to 4.0s", "the run has stopped at 4.000 s");
-        assertThat(latest().resolve("report.html")).content().contains("an invariant is broken");
+        assertThat(latest().resolve("report.html")).content().contains("an invariant was violated");
     }
 
     @Test
@@ -130,7 +131,7 @@ public class StoppedRunTest {
         assertThat(told(0, "replay", run, "--until=1s")).doesNotContain("invariant");
         assertThat(latest().resolve("junit.xml")).content().contains("\nscenario.yaml:");
         assertThat(told(2, "explain", run, "--at=4s"))
-                .contains("4s lies outside the run, which goes from 0s to 1.");
+                .contains("4s is outside the run, which lasts from 0s to 1.");
     }
 
     @Test
@@ -193,7 +194,7 @@ public class StoppedRunTest {
                 scenario -> scenario.seed() == 2 && scenario.variant().label().endsWith("5"));
 
         assertThat(told(engine, 1, "run", file, "--seeds=1..2", "--jobs=1", "--annotate=github"))
-                .contains("two leaders: broken with 1 of 2 runs");
+                .contains("two leaders: failed in 1 of 2 runs");
 
         assertThat(latest().resolve("seeds.tsv"))
                 .content()
@@ -210,7 +211,7 @@ public class StoppedRunTest {
         ScenarioEngine engine = breakingAfter(300_700_000L, scenario -> true);
 
         assertThat(told(engine, 1, "run", file("dark", "horizon: 2s\n"), "--seed=1"))
-                .contains("first at 0.301s");
+                .contains("failed at 0.301 s");
         assertThat(told(engine, 0, "explain", latest().toString(), "--at=0.301s"))
                 .contains("every node is live");
     }
@@ -248,7 +249,7 @@ public class StoppedRunTest {
         ScenarioEngine engine = breakingAfter(900_000_000L, scenario -> scenario.seed() == 2);
 
         assertThat(told(engine, 1, "run", file, "--seeds=1..3", "--jobs=1"))
-                .contains("worst   seed 2, FAILED", "held with every seed that ran to its end");
+                .contains("worst   seed 2, FAILED", "passed with every seed that ran to its end");
         assertThat(latest().resolve("summary.html"))
                 .content()
                 .containsPattern("two leaders</td><td[^>]*>1 of 3");
@@ -339,7 +340,7 @@ public class StoppedRunTest {
                 .contains("it is due at 1.1s, and the run ended at 800ms");
         Path checkpoints = Path.of(run, "checkpoints.tsv");
         Files.writeString(checkpoints, Files.readString(checkpoints).replaceFirst("\n", "0\n"));
-        assertThat(told(real, 5, "replay", run, "-q")).contains("part before 0s");
+        assertThat(told(real, 5, "replay", run, "-q")).contains("diverge before 0s");
         Files.delete(checkpoints);
         assertThat(told(real, 0, "replay", run, "-q")).contains("no checkpoint could be compared");
     }
@@ -351,7 +352,7 @@ public class StoppedRunTest {
         String file = file("dark", "horizon: 1200ms\n");
         List<Double> seconds = new ArrayList<>();
         for (int change = 1; seconds.stream().noneMatch(at -> at > 1.2); change += 11) {
-            String told = told(throwingAt(change), 1, "run", file, "--seed=1");
+            String told = told(throwingAt(change), 1, "run", file, "--seed=1", "--summary=full");
 
             assertThat(latest().resolve("report.html")).content().contains("two leaders");
             Matcher at = Pattern.compile("two leaders .*(of the set-up|first at ([0-9.]+)s)")
@@ -402,7 +403,7 @@ public class StoppedRunTest {
                 simulation.at(2_500_000_000L, () -> List.of().get(0)));
 
         assertThat(told(engine, 70, "run", file, "--seed=1"))
-                .containsPattern("crash +\\w+Exception in StoppedRunTest")
+                .containsPattern("crash failed at [0-9.]+ s: \\w+Exception in\\s+StoppedRunTest")
                 .containsPattern("the simulator failed: .*\n(.*\n)*  time     0\\.\\d+s, event");
         assertThat(latest().resolve("history.jsonl")).isNotEmptyFile();
         told(engine, 70, "report", latest().toString());

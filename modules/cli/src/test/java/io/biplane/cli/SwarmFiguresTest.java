@@ -120,7 +120,7 @@ class SwarmFiguresTest {
                         3))
                 .contains(
                         "faults: step b took effect with no seed",
-                        "there was nothing to judge 'step ask' by");
+                        "there was nothing with which to check 'step ask'");
     }
 
     @Test

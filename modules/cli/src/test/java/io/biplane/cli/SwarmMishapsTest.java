@@ -93,7 +93,8 @@ class SwarmMishapsTest {
                 TINY.replace("pause: n1, for: 50ms", "slow_cpu: { node: n1, factor: 2 }"));
 
         assertThat(told(3, chain, endless, "--seeds=3", "--gate", "--repeat=0"))
-                .contains("nothing to judge 'kv.p99 < 5s during next' by with any seed of " + chain)
+                .contains("nothing with which to check 'kv.p99 < 5s during next' with any seed of "
+                        + chain)
                 .contains("served: no run of " + endless);
     }
 
@@ -104,14 +105,14 @@ class SwarmMishapsTest {
                 TINY.replace("overall:", "as_written: { before: { kv.max: < 1us } }, overall:"));
 
         assertThat(told(0, written, "--seeds=1", "--gate", "--repeat=0"))
-                .contains("does not judge what stands under 'as_written' in " + written + ";");
+                .contains("does not check the expectations under 'as_written' in " + written + ";");
         assertThat(told(0, file("plain.yaml", TINY), "--seeds=1", "--repeat=0"))
                 .doesNotContain("as_written");
 
         for (String command : List.of("run", "replay")) {
             Session one = session(new Session(), seed -> {});
             assertThat(one.run(command, written, "--swarm")).isZero();
-            assertThat(one.err()).contains("does not judge what stands under 'as_written'");
+            assertThat(one.err()).contains("does not check the expectations under 'as_written'");
         }
     }
 
@@ -428,7 +429,8 @@ class SwarmMishapsTest {
                         .replaceAll("(?s).*NOT TRIED ENOUGH", ""))
                 .contains("pause took effect with no seed of " + idle)
                 .contains(blind + " with seed 1: found by nothing")
-                .contains("nothing to judge 'kv.span.p99 < 5s' by with any seed of " + unjudged)
+                .contains("nothing with which to check 'kv.span.p99 < 5s' with any seed of "
+                        + unjudged)
                 .doesNotContain(good);
     }
 
@@ -490,7 +492,7 @@ class SwarmMishapsTest {
             throws IOException {
         String file = file("tiny.yaml", TINY);
         assertThat(told(interruptedAt(4), 130, file, "--seeds=1..4"))
-                .contains("go on with --resume");
+                .contains("continue with --resume");
         assertThat(current().resolve("junit.xml")).content().contains("interrupted: after 3 of 4");
         Path journal = current().resolve("journal.jsonl");
         List<String> lines = new ArrayList<>(Files.readAllLines(journal));
@@ -577,8 +579,8 @@ class SwarmMishapsTest {
                 """);
 
         assertThat(told(0, file, "--seeds=1", "--repeat=0"))
-                .contains("STEPS that fired with no seed that had them\n    late\n");
-        assertThat(current().resolve("summary.html")).content().contains("that had them: late<");
+                .contains("STEPS that never fired\n    late\n");
+        assertThat(current().resolve("summary.html")).content().contains("that never fired: late<");
     }
 
     @Test
@@ -586,10 +588,10 @@ class SwarmMishapsTest {
         String file = file("decided.yaml", TINY + "decisions: [disk.n1/0=0, disk.n1/999999=0]\n");
 
         assertThat(told(0, file, "--seeds=1..2", "--repeat=0"))
-                .contains("DECISIONS that no draw took with any seed\n    disk.n1/999999=0\n");
+                .contains("DECISIONS that no seed used\n    disk.n1/999999=0\n");
         assertThat(current().resolve("summary.html"))
                 .content()
-                .contains("any seed: disk.n1/999999=0<");
+                .contains("no seed used: disk.n1/999999=0<");
     }
 
     @Test
@@ -622,12 +624,12 @@ class SwarmMishapsTest {
         for (String page : List.of("summary.html", "1-tiny/summary.html")) {
             assertThat(current().resolve(page))
                     .content()
-                    .contains("; a budget has ended the swarm, 3 were wanted");
+                    .contains("; the budget ended the swarm, 3 were wanted");
         }
 
         told(interruptedAt(2), 130, file, "--seeds=1..3");
         assertThat(current().resolve("1-tiny/summary.json")).content().contains("interrupted");
-        assertThat(current().resolve("summary.html")).content().doesNotContain("a budget has");
+        assertThat(current().resolve("summary.html")).content().doesNotContain("the budget");
     }
 
     @Test
@@ -664,7 +666,7 @@ class SwarmMishapsTest {
         AtomicLong now = new AtomicLong();
         Session late = session(new Session(), seed -> {}).with(() -> now.addAndGet(1_000_000_000L));
         assertThat(told(late, 3, file, "--seeds=1..2", "--budget=1ms"))
-                .contains("--budget has ended; go on with --resume");
+                .contains("--budget has ended; continue with --resume");
 
         Path other = folder.resolve("other");
         told(0, file, "--seeds=1..2", "--repeat=0", "--resume=" + current(), "--out=" + other);
@@ -721,7 +723,8 @@ class SwarmMishapsTest {
         file("store/swarm-corpus.tsv", "1\tx\t" + file + "\t3\n1\tx\t" + file + "\t4\n");
         String[] gate = {file, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"};
 
-        assertThat(told(3, gate)).contains("corpus: broken before, and not run so now: seed 1 of");
+        assertThat(told(3, gate))
+                .contains("corpus: failed before, and not run in that way now: seed 1 of");
         told(0, gate);
     }
 
@@ -738,7 +741,7 @@ class SwarmMishapsTest {
         file("store/swarm-corpus.tsv", "1\tx\t" + file);
         gate.add("--no-explore");
         assertThat(told(3, gate.toArray(String[]::new)))
-                .contains("corpus: broken before, and undecided now: seed 1 of " + file);
+                .contains("corpus: failed before, and undecided now: seed 1 of " + file);
     }
 
     @Test
@@ -748,7 +751,7 @@ class SwarmMishapsTest {
         Path corpus = Path.of(file("store/swarm-corpus.tsv", line));
 
         assertThat(told(0, file, "--seeds=2", "--gate", "--repeat=0", "--floor=canary=0"))
-                .contains("not possible in the file as it is now: seed 2 of");
+                .contains("not possible in the current file: seed 2 of");
         assertThat(corpus).hasContent(line);
     }
 
@@ -761,7 +764,7 @@ class SwarmMishapsTest {
                         "{ at: 500ms, mark: m }, { every: 1s, between: [100ms, 800ms],"));
 
         assertThat(told(3, file, "--seeds=1", "--from=m", "--gate", "--repeat=0"))
-                .contains("faults: with seed 1 of the mark no fault is repeated behind it")
+                .contains("faults: with seed 1 of the mark no fault is repeated after it")
                 .doesNotContain("none to try");
     }
 
@@ -857,7 +860,7 @@ class SwarmMishapsTest {
 
         assertThat(told(slowBehindTheFirstVariant(), 3, file, "--seeds=1", "--seed-budget=1s"))
                 .contains("1 ran out");
-        assertThat(current().resolve("junit.xml")).content().contains("none held");
+        assertThat(current().resolve("junit.xml")).content().contains("none passed");
         told(0, file, "--seeds=1", "--repeat=0", "--resume=" + current());
     }
 
@@ -904,7 +907,7 @@ class SwarmMishapsTest {
         });
 
         assertThat(told(session, 130, file, "--seeds=1..2", "--gate", "--repeat=1"))
-                .contains("TOOK ANOTHER COURSE");
+                .contains("DIVERGED");
         told(5, file, "--seeds=1..2", "--repeat=0", "--resume=" + current());
     }
 

@@ -137,13 +137,14 @@ class SwarmOtherProcessTest {
         Session session = new Session();
         assertThat(gate(session, SMALL)).as(session.out() + session.err()).isEqualTo(3);
         assertThat(session.out())
-                .contains("repeated: 1 runs could not be made again", "INCONCLUSIVE  1 of 1 runs");
+                .contains("repeated: 1 runs could not be repeated", "INCONCLUSIVE  1 of 1 runs");
         assertThat(SurefireReport.of(folder.resolve("store/latest/junit.xml"))
                         .get("swarm.floors")
                         .getTestCases())
                 .hasSize(1);
         assertThat(session.err())
-                .containsPattern("no other process could make some runs again: .*output.txt\n");
+                .containsPattern(
+                        "some runs could not be repeated in another process: .*output.txt\n");
         assertThat(folder.resolve("store/latest/repeated/output.txt")).exists();
     }
 
@@ -170,7 +171,7 @@ class SwarmOtherProcessTest {
                 .isEqualTo(1);
         assertThat(session.out())
                 .contains("seed 1  kv.max < 1ms  (not run in a fresh process)")
-                .doesNotContain("ANOTHER COURSE");
+                .doesNotContain("DIVERGED in");
         assertThat(session.err())
                 .containsPattern("no report of seed 1 in .*small-s1: its process ended with 137");
     }

@@ -128,7 +128,7 @@ class SwarmTest {
                 .isEqualTo(1);
         assertThat(one.out())
                 .contains(
-                        "broken   small seed 2  kv.unavailable < 1ms  (the same in a fresh process)")
+                        "broken   small seed 2  kv.unavailable < 1ms  (reproduced in a fresh process)")
                 .contains("small.yaml --seed 1 --set load.kv.keys=4 --swarm")
                 .contains("shrink  biplane shrink ", "seeds per core-hour")
                 .containsPattern("::error file=.*small.yaml,line=10,.*kv.unavailable.* of 3 runs");
@@ -188,7 +188,7 @@ class SwarmTest {
         });
         assertThat(run(known, "--seeds", "2..5", "--jobs", "1")).isEqualTo(0);
         assertThat(order).containsExactly(4L, 2L, 3L, 5L);
-        assertThat(known.err()).contains("has seeds that were broken with another build (x)");
+        assertThat(known.err()).contains("has seeds that failed with another build (x)");
         assertThat(again.err()).doesNotContain("another build");
         Map<String, String> alone = files("a");
         assertThat(run(session("b"), "--seeds", "2..5", "--jobs", "2")).isEqualTo(0);
@@ -274,10 +274,10 @@ class SwarmTest {
                 .isEqualTo(5);
         assertThat(other.out())
                 .containsPattern("same in another process +0 of 1")
-                .containsPattern("TOOK ANOTHER COURSE there: .*--seed 2 --swarm")
+                .containsPattern("DIVERGED in another process: .*--seed 2 --swarm")
                 .containsPattern("replay  biplane replay .*--seed 2")
-                .containsPattern("::error .*seed 2 took another course");
-        assertThat(files("b").get("junit.xml")).contains("failures=\"1\"", "took another course");
+                .containsPattern("::error .*seed 2 diverged");
+        assertThat(files("b").get("junit.xml")).contains("failures=\"1\"", "diverged");
     }
 
     /**
@@ -472,7 +472,7 @@ class SwarmTest {
                     result.variants().get(0).traffic());
         });
         assertThat(run(session, "--seeds", "2", "--jobs", "1")).isEqualTo(5);
-        assertThat(session.out()).contains("TOOK ANOTHER COURSE", "DIVERGED");
+        assertThat(session.out()).contains("DIVERGED", "DIVERGED");
     }
 
     @Test
@@ -495,12 +495,13 @@ class SwarmTest {
                         "--floor=log.cut_early=4"))
                 .isEqualTo(3);
         assertThat(gate.out())
-                .contains("faults: kill took effect ", " times, the floor is 50")
+                .contains("faults: kill took effect ", " times, the minimum is 50")
                 .contains("sometimes: drained happened with no seed of ")
                 .contains("sometimes: event(node.moved) happened with no seed of ")
                 .contains(" were acknowledged, 9999 have to be")
                 .contains(
-                        "node_joined: was reached in 0 runs, the floor is 1", "log.cut_early: was")
+                        "node_joined: was reached in 0 runs, the minimum is 1",
+                        "log.cut_early: was")
                 .doesNotContain(
                         "runs:", "served:", "sometimes: event(session.opened)", "session_moved:");
         ReportTestSuite floors =
@@ -534,7 +535,8 @@ class SwarmTest {
         assertThat(late.out()).contains("budget: it ended before the gate did");
         now[0] = 0;
         assertThat(run(late, few.replace("runs=2", "runs=5").split(" "))).isEqualTo(3);
-        assertThat(late.out()).contains("budget: it ended before the floors were reached");
+        assertThat(late.out())
+                .contains("budget: it ended before the coverage minimums were reached");
     }
 
     /** The lease is on n1 already, so only the variant that names n2 hands it over. */
@@ -722,7 +724,7 @@ class SwarmTest {
         assertThat(slow.out())
                 .contains(
                         "runs: 0 came to a verdict, 1 have to",
-                        "faults: kill took effect 0 times, the floor is 1",
+                        "faults: kill took effect 0 times, the minimum is 1",
                         "operations: 0 were acknowledged, 1 have to be",
                         "served: no run came to its end");
     }
@@ -760,7 +762,7 @@ class SwarmTest {
             {"--seed", "4", "a swarm takes --seeds, not --seed"},
             {"--budget", "0s", "--budget has to be more than 0"},
             {"--budget", "10", "--budget: "},
-            {"--gate", "--floor=rums=3", "there is no floor 'rums'"},
+            {"--gate", "--floor=rums=3", "there is no coverage minimum 'rums'"},
             {"--gate", "--floor=runs=101", "cannot be reached: files and --seeds make 100 runs"},
             {"--jobs", "0", "--jobs has to be 1 or more"},
         };
@@ -850,7 +852,7 @@ class SwarmTest {
         assertThat(run(session, "--seeds", "3..4", "--from", "gone:2", "--floor", "faults=3"))
                 .isEqualTo(3);
         assertThat(session.out() + session.err())
-                .contains("kill took effect 2 times, the floor is 3");
+                .contains("kill took effect 2 times, the minimum is 3");
     }
 
     @Test
@@ -987,9 +989,9 @@ class SwarmTest {
         assertThat(run(one, "--seeds", "1..1", "--jobs", "1")).isEqualTo(1);
 
         assertThat(one.out())
-                .containsSubsequence("kv.unavailable < 1ms", "also broken, in 1: kv.write.max");
+                .containsSubsequence("kv.unavailable < 1ms", "also failed, in 1: kv.write.max");
         Map<String, String> files = files("a");
-        assertThat(files.get("summary.html")).contains("also broken, in 1: kv.write.max");
+        assertThat(files.get("summary.html")).contains("also failed, in 1: kv.write.max");
         assertThat(files.get("summary.json")).containsPattern("\"kv.write.max < 1us\" ?: 1");
         assertThat(files.get("junit.xml")).contains("; kv.write.max");
     }

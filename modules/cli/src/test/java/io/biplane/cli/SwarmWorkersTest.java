@@ -454,7 +454,7 @@ class SwarmWorkersTest {
                                 + "; that is no swarm's folder, or one of a swarm that came to its end and has nothing left to do."
                                 + " A store's 'current' follows every command; its swarms lie in its folder 'swarm'",
                         "biplane: Missing required option: '--join=HOST:PORT'",
-                        "biplane: --join needs the port that the swarm has told, not 0",
+                        "biplane: --join needs the port that the swarm printed, not 0",
                         "biplane: a swarm at 192.0.2.1:7070 cannot answer to 127.0.0.1; give --bind the address under which it reaches this machine",
                         "biplane: --join: nobody can reach '0.0.0.0:7070'; write the one address under which the others reach that machine");
     }

@@ -98,9 +98,9 @@ class UsageTest {
                 """);
         assertThat(session.run("lint", file.toString())).isEqualTo(0);
         assertThat(session.err().lines())
-                .containsExactly(file + ":3:55: note: the simulation stores and shows setting"
-                        + " 'server.eventlog.enabled', and does not act on it; that waits for"
-                        + " the event log");
+                .containsExactly(
+                        file + ":3:55: note: setting 'server.eventlog.enabled' is stored and shown,"
+                                + " but has no effect in the simulation; it needs the event log");
         assertThat(session.out()).contains("a.yaml: ok");
     }
 
@@ -266,6 +266,7 @@ class UsageTest {
         assertThat(json.runIn(folder, "run ./a.yaml --seeds 1..1 --annotate github --format json"))
                 .isEqualTo(3);
         assertThat(json.out()).doesNotContain("::error");
-        assertThat(json.err()).contains("::undecided: 1 of 1 seeds; see why by biplane replay ");
+        assertThat(json.err())
+                .contains("::undecided: 1 of 1 seeds; to see why, run biplane replay ");
     }
 }

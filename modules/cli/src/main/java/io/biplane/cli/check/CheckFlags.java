@@ -38,24 +38,28 @@ public final class CheckFlags {
             names = {"-m", "--model"},
             paramLabel = "MODEL",
             split = ",",
-            description = "What the history has to be consistent with; several are allowed. 'list' "
-                    + "shows them. Left out, it is told from the operations where that is plain.")
+            description =
+                    "Consistency model to check; repeatable. 'list' prints the models. Default:"
+                            + " inferred from the operations.")
     private List<String> models = new ArrayList<>();
 
-    @Option(names = "--load", paramLabel = "NAME", description = "Only events of this load.")
+    @Option(
+            names = "--load",
+            paramLabel = "NAME",
+            description = "Check only the events of this load.")
     private Optional<String> load = Optional.empty();
 
     @Option(
             names = "--only",
             paramLabel = "F",
             split = ",",
-            description = "Only operations of these names.")
+            description = "Check only the operations with these names.")
     private List<String> only = new ArrayList<>();
 
     @Option(
             names = "--input-format",
             paramLabel = "jsonl|edn",
-            description = "How the history is written; by the file's name when left out.")
+            description = "Format of the history. Default: inferred from the file name.")
     private Optional<Format> format = Optional.empty();
 
     @Option(names = "--json", description = "Print each verdict as a line of JSON.")
@@ -67,101 +71,105 @@ public final class CheckFlags {
     @Option(
             names = "--draw",
             paramLabel = "FILE.svg|FOLDER",
-            description = "Draw what an invalid verdict shows: the first anomaly into a file, all "
-                    + "of them into a folder.")
+            description =
+                    "Write diagrams of the anomalies: the first to an .svg file, or all to a folder.")
     private Optional<Path> drawing = Optional.empty();
 
     @Option(
             names = "--level",
             paramLabel = "LEVEL",
-            description = "Isolation level that must hold (list-append, rw-register), from "
-                    + "read-uncommitted to strict-serializable, which is the default; as suffix: "
-                    + "list-append:serializable.")
+            description =
+                    "Isolation level to check (list-append, rw-register), from read-uncommitted"
+                            + " to strict-serializable (default). Also valid as a suffix:"
+                            + " list-append:serializable.")
     private Optional<String> level = Optional.empty();
 
     @Option(
             names = "--sequential-keys",
-            description = "Each session sees a key's versions in their order (rw-register).")
+            description = "Assume that each session sees a key's versions in order (rw-register).")
     private boolean sequentialKeys;
 
     @Option(
             names = "--linearizable-keys",
-            description = "Each key taken alone is linearizable (rw-register).")
+            description = "Assume that each key is linearizable (rw-register).")
     private boolean linearizableKeys;
 
     @Option(
             names = "--wfr-keys",
             description =
-                    "A transaction's write of a key comes after what it read from it, whatever "
-                            + "the level (rw-register).")
+                    "Assume that a transaction's write of a key follows its read of that key, at"
+                            + " any level (rw-register).")
     private boolean wfrKeys;
 
     @Option(
             names = "--accept-undecided",
-            description = "Exit with 0 if no anomaly was found but orders of versions are open "
-                    + "(list-append, rw-register).")
+            description = "Exit with 0 if no anomaly was found but some version orders are unknown"
+                    + " (list-append, rw-register).")
     private boolean acceptsUndecided;
 
     @Option(
             names = "--max-offset",
             paramLabel = "DURATION",
-            description = "Real time by the events' times instead of their order, by clocks of "
-                    + "which any two differ by at most so much.")
+            description =
+                    "Order events by their timestamps instead of their position in the file, with"
+                            + " at most this offset between any two clocks.")
     private Optional<String> maxOffset = Optional.empty();
 
     @Option(
             names = "--initial",
             paramLabel = "JSON",
             description =
-                    "Value before the first write (register, registers), as JSON or, for an EDN "
-                            + "history, as EDN; default null.")
+                    "Value before the first write (register, registers), as JSON, or as EDN for"
+                            + " an EDN history. Default: null.")
     private Optional<String> initial = Optional.empty();
 
     @Option(
             names = "--steps",
             paramLabel = "N",
-            description = "Steps after which a search says unknown; default 5G.")
+            description = "Search steps after which the verdict is unknown. Default: 5G.")
     private Optional<String> steps = Optional.empty();
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
-            description = "Memory at which a search says unknown; default 512MiB.")
+            description = "Search memory above which the verdict is unknown. Default: 512MiB.")
     private Optional<String> memory = Optional.empty();
 
     @Option(
             names = "--total",
             paramLabel = "N",
-            description = "Money there is (bank); default: what the first read shows.")
+            description = "Expected total balance (bank). Default: the total of the first read.")
     private Optional<BigInteger> total = Optional.empty();
 
     @Option(
             names = "--accounts",
             paramLabel = "N",
-            description = "Accounts there are (bank); default: those of the first read.")
+            description = "Expected accounts (bank). Default: those of the first read.")
     private Optional<Integer> accounts = Optional.empty();
 
-    @Option(names = "--allow-negative", description = "Balances may be below zero (bank).")
+    @Option(names = "--allow-negative", description = "Allow negative balances (bank).")
     private boolean allowsNegative;
 
     @Option(
             names = "--longest-gap",
             paramLabel = "DURATION",
-            description = "How long a client may wait with nothing acknowledged (availability).")
+            description =
+                    "Longest time that a client may wait without an acknowledged operation (availability).")
     private Optional<String> longestGap = Optional.empty();
 
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Process p is client p modulo N (availability); 1 takes all together; "
-                    + "default: each process is one.")
+            description =
+                    "Treat process p as client p modulo N (availability); 1 merges all processes."
+                            + " Default: one client per process.")
     private Optional<Integer> clients = Optional.empty();
 
     @Option(
             names = "--budget",
             paramLabel = "SPEC",
-            description = "Latency budget (latency), several are allowed: p99<400ms, "
-                    + "read.p99.9<1s, max<2s@20s..30s (operations invoked in that time).")
+            description = "Latency budget (latency); repeatable: p99<400ms, read.p99.9<1s,"
+                    + " max<2s@20s..30s (operations invoked in that interval).")
     private List<String> budgets = new ArrayList<>();
 
     /** Whether the list of models is asked for. */
@@ -191,8 +199,9 @@ public final class CheckFlags {
         format.ifPresent(any -> named.add("--input-format"));
         only.stream().findAny().ifPresent(any -> named.add("--only"));
         if (!named.isEmpty()) {
-            throw new BadFlag(named.get(0)
-                    + " goes with --model; without it a run's folder is judged by its scenario");
+            throw new BadFlag(
+                    named.get(0)
+                            + " needs --model; without it, a run's folder is checked as its scenario specifies");
         }
     }
 
@@ -234,12 +243,13 @@ public final class CheckFlags {
         }
         if (named.isEmpty()) {
             if (history.isEmpty()) {
-                throw new BadFlag("the history has no operations; name what to check it for with"
-                        + " --model: " + ModelList.names());
+                throw new BadFlag("the history has no operations; choose a model with --model: "
+                        + ModelList.names());
             }
             String plain = Detection.of(history)
-                    .orElseThrow(() -> new BadFlag("the operations do not say what to check; name"
-                            + " it with --model: " + ModelList.names()));
+                    .orElseThrow(() -> new BadFlag(
+                            "cannot infer a model from the operations; choose one with --model: "
+                                    + ModelList.names()));
             named.add(Checkers.named(plain).orElseThrow());
         }
         checkParameters(named.stream().map(Checkers.Named::checker).toList());
@@ -250,7 +260,7 @@ public final class CheckFlags {
                                 .orElse(true));
         if (level.isPresent() && !isLevelOpen) {
             throw new BadFlag(
-                    "--level means nothing where each model names another; leave one out");
+                    "--level has no effect when every model names its own level; remove one of them");
         }
         return named;
     }
@@ -306,7 +316,7 @@ public final class CheckFlags {
             boolean isMeant =
                     checkers.stream().anyMatch(checker -> checker.takes().contains(parameter));
             if (isGiven && !isMeant) {
-                throw new BadFlag(parameter.flag() + " means nothing to "
+                throw new BadFlag(parameter.flag() + " does not apply to "
                         + String.join(", ", checkers.stream().map(Checker::name).toList())
                         + "; it is for " + String.join(", ", takers(parameter)));
             }

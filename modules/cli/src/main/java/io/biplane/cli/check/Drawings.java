@@ -23,9 +23,8 @@ public final class Drawings {
     public Drawings(Path target) {
         this.target = target;
         if (!isFile() && Files.exists(target) && !Files.isDirectory(target)) {
-            throw CommandFailure.usage(
-                    "--draw " + target
-                            + ": it is there already, and neither a folder nor an .svg file; name one of these");
+            throw CommandFailure.usage("--draw " + target
+                    + ": this file exists and is not an .svg file; name a folder or an .svg file");
         }
     }
 

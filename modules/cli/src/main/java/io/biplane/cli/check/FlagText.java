@@ -69,7 +69,7 @@ final class FlagText {
         } catch (ArithmeticException tooLarge) {
             throw new BadFlag(flag + ": '" + text + "' is too large");
         }
-        throw new BadFlag(flag + ": must be more than nothing");
+        throw new BadFlag(flag + ": must be greater than 0");
     }
 
     /**

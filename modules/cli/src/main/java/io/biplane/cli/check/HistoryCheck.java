@@ -59,8 +59,9 @@ public final class HistoryCheck {
     public static CommandFailure tooLarge(Path source) {
         return new CommandFailure(
                 ExitCode.INCONCLUSIVE,
-                "unknown: " + source + " does not fit into memory; give the virtual machine"
-                        + " more, such as BIPLANE_JAVA_OPTS=-Xmx6g");
+                "unknown: " + source
+                        + " does not fit into memory; raise the heap limit, for example with"
+                        + " BIPLANE_JAVA_OPTS=-Xmx6g");
     }
 
     /** The code of an outcome. */

@@ -19,7 +19,7 @@ public final class ModelList {
     /** All names, and where to read more. */
     static String names() {
         return String.join(", ", Checkers.all().stream().map(Checker::name).toList())
-                + "; biplane check --model list says what each reads";
+                + "; 'biplane check --model list' describes each";
     }
 
     /** Three lines a model: what it says, what it reads, what it can be told. */

@@ -36,20 +36,21 @@ import java.util.regex.Pattern;
 @Command(
         name = "biplane",
         description = {
-            "Simulates a virtualized, distributed SQL cluster: write an outage as a short file, "
-                    + "get the same run every time.",
+            "Simulates a virtualized, distributed SQL cluster. Describe an outage in a"
+                    + " short file, and get the same run every time.",
             ""
         },
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "Exit codes: 0 all held; 1 a check or threshold was broken, or nothing of a load was "
-                    + "acknowledged; 2 wrong usage;",
-            "3 inconclusive, such as nothing due; 4 bad scenario file; 5 a replay diverged; 70 "
-                    + "internal error; 130 interrupted.",
-            "Environment: BIPLANE_SEED, BIPLANE_OUT, BIPLANE_JAVA_OPTS, BIPLANE_DEMO_PASSWORD, NO_COLOR, CI. A flag goes"
-                    + " before the environment, that before the scenario file.",
-            "Biplane is a simulator and no CockroachDB product."
+            "Exit codes: 0 passed; 1 a check or threshold failed, or a load had no"
+                    + " operation acknowledged; 2 usage error;",
+            "3 inconclusive, such as when no operation was due; 4 invalid scenario file;"
+                    + " 5 a replay diverged; 70 internal error; 130 interrupted.",
+            "Environment: BIPLANE_SEED, BIPLANE_OUT, BIPLANE_JAVA_OPTS,"
+                    + " BIPLANE_DEMO_PASSWORD, NO_COLOR, CI. Flags override the environment, which"
+                    + " overrides the scenario file.",
+            "Biplane is a simulator. It is not a CockroachDB product."
         })
 public final class BiplaneCommand implements Runnable {
     private static final List<String> VERSION = List.of("--version", "-V", "version");
@@ -85,7 +86,7 @@ public final class BiplaneCommand implements Runnable {
     @Option(
             names = "--timings",
             scope = CommandLine.ScopeType.INHERIT,
-            description = "Print at the end where the time went, on standard error.")
+            description = "Print the time spent in each phase to standard error.")
     private boolean timings;
 
     @CommandLine.Spec

@@ -44,57 +44,58 @@ import java.util.concurrent.Callable;
 /** {@code biplane blame}: the moment from which on a failed run had to fail. */
 @Command(
         name = "blame",
-        description =
-                "Find a failed run's point of no return: the moment from which on it fails, whatever"
-                        + " is drawn. Draws other futures from several moments on, counts those that"
-                        + " fail in the same way, draws a picture of that, and says what happened"
-                        + " where most was decided.")
+        description = "Find the point of no return of a failed run: the time after which it fails"
+                + " whatever the later random choices are. Reruns it from several points with"
+                + " other random choices, charts the share that fails in the same way, and"
+                + " lists the events where that share rises most.")
 public final class BlameCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
     @Parameters(
             paramLabel = "FILE|RUN-DIR",
-            description = "A scenario file with a seed that fails, or the folder of a failed run.")
+            description = "A scenario file with a failing seed, or the folder of a failed run.")
     private Path target;
 
     @Option(
             names = "--variant",
             paramLabel = "LABEL",
-            description = "Of a file with 'compare', the variant to look at: version=25.2. Default:"
-                    + " the one that fails worst.")
+            description =
+                    "Variant to analyze in a file with 'compare', such as version=25.2. Default:"
+                            + " the one with the worst failure.")
     private Optional<String> variant = Optional.empty();
 
     @Option(
             names = "--moments",
             paramLabel = "N",
             defaultValue = "8",
-            description = "Moments to try. Default: 8.")
+            description = "Number of points in time to try. Default: 8.")
     private int moments;
 
     @Option(
             names = "--futures",
             paramLabel = "N",
             defaultValue = "30",
-            description = "Futures to try from each moment on. Default: 30.")
+            description = "Number of reruns from each point. Default: 30.")
     private int futures;
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "5m",
-            description = "Real time after which the rest is left out, with unit. Default: 5m.")
+            description =
+                    "Real-time limit, with a unit; the remaining reruns are skipped. Default: 5m.")
     private String budget;
 
     @Option(
             names = {"-o", "--out"},
             paramLabel = "FILE",
-            description = "File for the picture. Default: <name>-s<seed>-blame.svg.")
+            description = "File for the chart. Default: <name>-s<seed>-blame.svg.")
     private Optional<Path> out = Optional.empty();
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Futures tried at the same time. Default: the machine's processors.")
+            description = "Number of parallel reruns. Default: the number of processors.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin
@@ -143,7 +144,7 @@ public final class BlameCommand implements Callable<Integer> {
         } catch (InvalidScenario invalid) {
             return Problems.refuse(invalid, environment, consoleFlags).number();
         } catch (IOException unwritable) {
-            throw CommandFailure.unwritable("the picture", unwritable, "name another --out");
+            throw CommandFailure.unwritable("the chart", unwritable, "name another --out");
         }
     }
 

@@ -45,11 +45,12 @@ import java.util.concurrent.Callable;
 @Command(
         name = "check",
         aliases = "analyze",
-        description = "Check stored histories: runs' folders, or any histories in JSON or EDN.",
+        description = "Check stored histories: run folders, or any history in JSON or EDN.",
         footer = {
             "",
-            "Exit codes: 0 valid; 1 invalid; 2 wrong usage; 3 unknown; 4 the history does not "
-                    + "parse. Of several models or histories the worst counts: 70, 4, 2, 1, 3, 0.",
+            "Exit codes: 0 valid; 1 invalid; 2 usage error; 3 unknown; 4 the history does"
+                    + " not parse. With several models or histories the worst code wins, in the"
+                    + " order 70, 4, 2, 1, 3, 0.",
             "The formats are described in docs/history-format.md."
         })
 final class CheckCommand implements Callable<Integer> {
@@ -58,8 +59,10 @@ final class CheckCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "RUN-DIR|FILE|-",
             arity = "0..*",
-            description = "A run's folder, whose scenario says what to check unless --model does; "
-                    + "a history; or - for standard input. Several take a line each.")
+            description =
+                    "A run folder (checked as its scenario specifies, unless --model is given), a"
+                            + " history file, or - for standard input. With several, each gets one line of"
+                            + " output.")
     private List<Path> targets = new ArrayList<>();
 
     @Mixin
@@ -108,7 +111,7 @@ final class CheckCommand implements Callable<Integer> {
         } catch (InvalidScenario invalid) {
             return Problems.refuse(invalid, environment, consoleFlags).number();
         } catch (IOException failed) {
-            throw CommandFailure.of("cannot read or draw", failed);
+            throw CommandFailure.of("cannot read the history or write the diagram", failed);
         }
     }
 
@@ -135,7 +138,7 @@ final class CheckCommand implements Callable<Integer> {
             List<HistoryCheck.Judged> all = check.judge(part);
             if (!flags.namesModels()) {
                 hint("checking as " + all.get(0).name()
-                        + ", which the operations say; --model chooses another");
+                        + ", inferred from the operations; --model chooses another");
             }
             for (HistoryCheck.Judged judged : all) {
                 environment
@@ -188,7 +191,7 @@ final class CheckCommand implements Callable<Integer> {
                 print("    " + RunCheck.NONE_ASKED);
             }
             if (!findings.brokenBeside().isEmpty()) {
-                print("    not judged here, and broken in the run: "
+                print("    failed in the run, and not checked here: "
                         + style.plain(String.join("; ", findings.brokenBeside())));
             }
         }

@@ -21,9 +21,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code biplane compare}: two past runs side by side, and what differs. */
-@Command(
-        name = "compare",
-        description = "Show what differs between two past runs, or between two runs of many seeds.")
+@Command(name = "compare", description = "Compare two past runs, or two runs of many seeds.")
 final class CompareCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 

@@ -21,9 +21,8 @@ import java.util.function.BooleanSupplier;
 /** {@code biplane demo}: a simulated cluster that psql and drivers connect to. */
 @Command(
         name = "demo",
-        description =
-                "Serve a simulated cluster to psql and drivers, in step with the clock, with a"
-                        + " prompt for time and faults.")
+        description = "Serve a simulated cluster to psql and drivers in real time, with a prompt"
+                + " that controls time and faults.")
 final class DemoCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -62,8 +61,8 @@ final class DemoCommand implements Callable<Integer> {
         // Its first use waits for the warm-up, which must not set logging up at the same time.
         Objects.requireNonNull(environment.engine().get());
         return LiveEngine.installed()
-                .orElseThrow(() -> CommandFailure.usage(
-                        "module gateway, which serves, is not on the class path"));
+                .orElseThrow(
+                        () -> CommandFailure.usage("the module gateway is not on the class path"));
     }
 
     static Terminal terminal(CliEnvironment environment, BooleanSupplier interrupted) {

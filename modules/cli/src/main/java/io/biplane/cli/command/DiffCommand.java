@@ -38,11 +38,10 @@ import java.util.concurrent.Callable;
 /** {@code biplane diff}: the first event in which two runs part, and what led to it. */
 @Command(
         name = "diff",
-        description =
-                "Find the first event in which two runs part: when it is, who does what, and what"
-                        + " led to it. Both are made again. Of a file alone, the run as it is and the"
-                        + " one with the flags given; of two, flags change the second. Exit 0 when"
-                        + " all events are the same, 1 when they part.")
+        description = "Find the first event at which two runs diverge, and the events that led to"
+                + " it. Both runs are repeated. With one file, compares it with and without the"
+                + " given flags; with two, the flags change the second. Exits with 0 if all"
+                + " events are equal, and with 1 if the runs diverge.")
 public final class DiffCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -56,7 +55,7 @@ public final class DiffCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "RUN-DIR|FILE",
-            description = "Another one. Default: the same file, with flags.")
+            description = "The second run. Default: the same file, with the flags.")
     private Optional<Path> second = Optional.empty();
 
     @Mixin
@@ -88,8 +87,9 @@ public final class DiffCommand implements Callable<Integer> {
         String buildId = BuildId.running();
         List<String> flags = scenarioFlags.again();
         if (second.isEmpty() && (flags.isEmpty() || Files.isDirectory(first))) {
-            throw CommandFailure.usage("one run alone differs from nothing; name another, or of a"
-                    + " scenario file what is to be changed: biplane diff FILE --set PATH=VALUE");
+            throw CommandFailure.usage(
+                    "there is nothing to compare with; name a second run, or a change to the"
+                            + " scenario file: biplane diff FILE --set PATH=VALUE");
         }
         Path other = second.orElse(first);
         // The seed is for whichever of the two is a file.
@@ -154,7 +154,7 @@ public final class DiffCommand implements Callable<Integer> {
         if (first.size() != second.size()
                 && common.size() < Math.min(first.size(), second.size())) {
             throw CommandFailure.usage(
-                    "the two have other variants: " + labels(first) + " and " + labels(second)
+                    "the runs have different variants: " + labels(first) + " and " + labels(second)
                             + "; run one of each, chosen with --set, and name the two folders");
         }
         List<Variant> rest = new ArrayList<>(second);
@@ -195,7 +195,7 @@ public final class DiffCommand implements Callable<Integer> {
             environment
                     .err()
                     .print("biplane: running " + pair.get(0).side().name() + " and "
-                            + pair.get(1).side().name() + " until they part\n");
+                            + pair.get(1).side().name() + " until they diverge\n");
             environment.err().flush();
             comparer.compare(
                             pair.get(0),

@@ -47,11 +47,10 @@ import java.util.stream.Stream;
  */
 @Command(
         name = "explain",
-        description =
-                "Say why a past run went as it did: its outages and slowest operations, and a picture "
-                        + "of what led to what is broken; what was wrong at an instant; where one "
-                        + "operation's time went; or what somebody did. The run is repeated for "
-                        + "that; exit 5 when its trace differs.")
+        description = "Explain a past run: its outages, its slowest operations, and a diagram of"
+                + " the events that led to a failure. Can also show the state at an instant,"
+                + " the path of one operation, or the activity of one transaction, range or"
+                + " client. Repeats the run, and exits with 5 if its trace differs.")
 final class ExplainCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -61,21 +60,21 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "What was wrong at this virtual time, with unit: 45s.")
+            description = "Show what was wrong at this virtual time, such as 45s.")
     private Optional<String> at = Optional.empty();
 
     @Option(
             names = "--op",
             paramLabel = "N",
-            description = "Where the time of one operation went: the one that line N of the run's "
-                    + "history.jsonl tells of.")
+            description =
+                    "Show where the time went for the operation in line N of the run's history.jsonl.")
     private Optional<Integer> line = Optional.empty();
 
     @Option(
             names = "--follow",
             paramLabel = "WHAT",
-            description = "The picture of one transaction, range, client or operation: "
-                    + "op=402, client=kv-3, range=main.kv/1, txn=txn-2.1.67.")
+            description = "Write a diagram of one transaction, range, client or operation: op=402,"
+                    + " client=kv-3, range=main.kv/1, txn=txn-2.1.67.")
     private Optional<String> follow = Optional.empty();
 
     @Mixin
@@ -94,7 +93,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (Stream.of(at, line, follow).filter(Optional::isPresent).count() > 1) {
-            throw CommandFailure.usage("--at, --op and --follow are questions; ask one");
+            throw CommandFailure.usage("--at, --op and --follow exclude each other");
         }
         try {
             if (at.isEmpty() && line.isEmpty()) {
@@ -205,9 +204,9 @@ final class ExplainCommand implements Callable<Integer> {
         if (Narrator.isBehind(nanos, endNanos)) {
             throw CommandFailure.usage(String.format(
                     Locale.ROOT,
-                    "--at: %1$s lies outside the run, which goes from 0s to %2$.3fs; if it has a recovery"
-                            + " behind its horizon, there are events of that alone:"
-                            + " biplane replay %3$s --step --from %1$s",
+                    "--at: %1$s is outside the run, which lasts from 0s to %2$.3fs; to see the"
+                            + " events of a recovery after the horizon, use: biplane replay %3$s --step"
+                            + " --from %1$s",
                     at.orElseThrow(),
                     endNanos / 1e9,
                     ShellWord.of(folder)));

@@ -54,9 +54,9 @@ import java.util.stream.Collectors;
  */
 @Command(
         name = "failover",
-        description = "Let leaseholders fail in many ways; how long their ranges were without one, "
-                + "beside published times. Then drain nodes, restart them all and lose a zone, with "
-                + "virtual clusters and without; what clients felt.")
+        description = "Fail leaseholders in several ways, and compare the failover times with"
+                + " published ones. Then measure what clients see during drains, rolling"
+                + " restarts and the loss of a zone, with and without virtual clusters.")
 public final class FailoverCommand implements Callable<Integer> {
     private static final int FAILURES_MAX = 10_000;
     /** So many leases of the table a node has, at least as a rule. */
@@ -68,10 +68,10 @@ public final class FailoverCommand implements Callable<Integer> {
             names = "--failures",
             paramLabel = "N",
             defaultValue = "20",
-            description = "Failures of each kind and with each kind of lease; of one the ranges of "
-                    + "the failed node count each, and expiration leases take a third as many failures. "
-                    + "As many drains, restarts and lost zones. "
-                    + "Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Trials per kind of failure and kind of lease (a third as many for expiration"
+                            + " leases), and the number of drains, restarts and lost zones. Each range of"
+                            + " the failed node is one sample. Default: ${DEFAULT-VALUE}.")
     private int failures;
 
     @Option(
@@ -79,33 +79,33 @@ public final class FailoverCommand implements Callable<Integer> {
             paramLabel = "KIND",
             split = ",",
             completionCandidates = Kinds.class,
-            description = "What happens, all by default: ${COMPLETION-CANDIDATES}.")
+            description = "Kinds of failure to try: ${COMPLETION-CANDIDATES}. Default: all.")
     private List<String> only = Kinds.all();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Seed of the first failure; the next ones have the next.")
+            description = "Seed of the first trial; each later trial adds 1.")
     private long seed;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Runs at the same time; as many as there are processors by default. No "
-                    + "influence on results.")
+            description =
+                    "Number of parallel runs; it does not affect results. Default: the number of processors.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--csv",
             paramLabel = "FILE",
-            description = "Also write a line for each time that was measured.")
+            description = "Also write one CSV line per measurement.")
     private Optional<Path> csv = Optional.empty();
 
     @Option(
             names = {"-o", "--out"},
             paramLabel = "FILE.html",
-            description = "Also write a page with a picture for each block of the tables.")
+            description = "Also write a page with a chart for each block of the tables.")
     private Optional<Path> out = Optional.empty();
 
     @Mixin
@@ -123,8 +123,9 @@ public final class FailoverCommand implements Callable<Integer> {
                     "--failures " + failures + " is not between 1 and " + FAILURES_MAX);
         }
         if (ScenarioFlags.checked(seed, "--seed") > Long.MAX_VALUE - FAILURES_MAX) {
-            throw CommandFailure.usage("--seed " + seed + " leaves no seeds for the failures behind"
-                    + " the first; take " + (Long.MAX_VALUE - FAILURES_MAX) + " at most");
+            throw CommandFailure.usage(
+                    "--seed " + seed + " leaves no seeds for the later trials; use "
+                            + (Long.MAX_VALUE - FAILURES_MAX) + " at most");
         }
         int threadCount = Jobs.of(jobs);
         List<Failure> failing = Kinds.among(Failure.values(), only);
@@ -284,7 +285,7 @@ public final class FailoverCommand implements Callable<Integer> {
             file = named.resolveSibling("partial-" + named.getFileName());
             environment
                     .err()
-                    .print("biplane: " + named + " stays as it was; what was measured is in " + file
+                    .print("biplane: " + named + " is unchanged; the measurements are in " + file
                             + "\n");
         }
         try {

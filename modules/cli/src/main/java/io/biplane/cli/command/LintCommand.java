@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** {@code biplane lint}: checks scenario files and shows every mistake at once. */
-@Command(name = "lint", description = "Check scenario files; all mistakes at once.")
+@Command(name = "lint", description = "Check scenario files and report all errors.")
 final class LintCommand implements Callable<Integer> {
     /** Our choice: one of five choices is missed in one file of a thousand. */
     private static final int OTHER_SEEDS = 32;
@@ -40,9 +40,8 @@ final class LintCommand implements Callable<Integer> {
 
     @Option(
             names = "--expanded",
-            description =
-                    "Print each file as its seed makes it: random values drawn, defaults filled "
-                            + "in.")
+            description = "Print each file as its seed expands it, with random values chosen and"
+                    + " defaults filled in.")
     private boolean expanded;
 
     @Mixin

@@ -34,8 +34,8 @@ final class ListCommand implements Callable<Integer> {
             paramLabel = "TOPIC",
             arity = "0..1",
             description =
-                    "workloads, operations, faults, checkers, events, metrics, versions, models of "
-                            + "'check'; all when left out.")
+                    "One of workloads, operations, faults, checkers, events, metrics, versions,"
+                            + " models (of 'check'). Default: all.")
     private Optional<String> topic = Optional.empty();
 
     @Mixin

@@ -73,7 +73,7 @@ final class RepeatedRun {
         if (!digests.equals(past.line().digests())) {
             throw new CommandFailure(
                     ExitCode.DIVERGED,
-                    "the repeated run took another course: trace " + digests + ", recorded "
+                    "the rerun diverged: trace " + digests + ", recorded "
                             + past.line().digests() + "; nothing was written");
         }
         return result;

@@ -42,10 +42,9 @@ import java.util.function.Supplier;
 /** {@code biplane replay}: runs something again, and compares its trace with the recorded one. */
 @Command(
         name = "replay",
-        description =
-                "Run a past run's folder, a recorded demo, or a scenario file with a seed, again. "
-                        + "The trace of a folder or a demo is compared. With --until, --step or --decisions, "
-                        + "look at a stretch of it.")
+        description = "Repeat a run folder, a recorded demo, or a scenario file with a seed. For a"
+                + " folder or a demo, the trace is compared with the recorded one. --until,"
+                + " --step and --decisions inspect a part of the run.")
 final class ReplayCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -59,8 +58,7 @@ final class ReplayCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "Infinity",
             description =
-                    "Of a recorded demo: virtual seconds in a real one. Default: as fast as it"
-                            + " goes.")
+                    "Virtual seconds per real second, for a recorded demo. Default: as fast as possible.")
     private double speed;
 
     @Mixin
@@ -141,7 +139,7 @@ final class ReplayCommand implements Callable<Integer> {
                         .err()
                         .print("biplane: build " + past.line().buildId()
                                 + " recorded the run, and this is " + BuildId.running()
-                                + "; what is shown may take another course\n");
+                                + "; the replay may diverge\n");
             }
             return inspect(past.file(), past.line().overrides());
         }

@@ -31,9 +31,8 @@ import java.util.concurrent.Callable;
  */
 @Command(
         name = "report",
-        description =
-                "Write the reports of a past run anew. The run is repeated for that; exit 5 when "
-                        + "its trace differs.")
+        description = "Write the reports of a past run again. Repeats the run, and exits with 5 if"
+                + " its trace differs.")
 final class ReportCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -45,7 +44,7 @@ final class ReportCommand implements Callable<Integer> {
             paramLabel = "FORMAT",
             split = ",",
             description =
-                    "html, timeline, svg, json, junit, hdr, csv, openmetrics; all when left out.")
+                    "Any of html, timeline, svg, json, junit, hdr, csv, openmetrics. Default: all.")
     private List<String> formats = new ArrayList<>();
 
     @Mixin
@@ -70,7 +69,7 @@ final class ReportCommand implements Callable<Integer> {
                     .withItsPositions();
             RepeatedRun repeated = new RepeatedRun(environment, past);
             RunResult result = repeated.run(
-                    "to write its reports anew",
+                    "to write its reports again",
                     Following.SLOWEST,
                     messageFlags.stepOf(repeated.header().first()));
             for (ReportWriter writer : writers) {

@@ -27,7 +27,9 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** {@code biplane run}: simulates, checks, reports. */
-@Command(name = "run", description = "Simulate scenarios, check them, report.")
+@Command(
+        name = "run",
+        description = "Simulate scenarios, check their expectations and write reports.")
 final class RunCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -37,8 +39,8 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "A..B|A,B,...",
-            description = "Run with each of these seeds, for verdicts and distributions of all"
-                    + " measures; writes summary.html, summary.json and seeds.tsv.")
+            description = "Run once per seed and report the verdicts and the distribution of each"
+                    + " measure. Writes summary.html, summary.json and seeds.tsv.")
     private Optional<String> seeds = Optional.empty();
 
     @Mixin

@@ -229,7 +229,7 @@ final class ScenarioRunner {
                 "\n",
                 "the simulator failed: " + crash.getMessage()
                         + CommandFailure.remedyIfOutOfMemory(crash)
-                                .map(remedy -> "\n  remedy   " + remedy)
+                                .map(remedy -> "\n  fix      " + remedy)
                                 .orElse(""),
                 "  scenario " + header.file() + variant,
                 "  seed     " + header.first().seed(),

@@ -29,31 +29,31 @@ import java.util.concurrent.Callable;
 /** {@code biplane shrink}: the smallest scenario that still fails in the same way. */
 @Command(
         name = "shrink",
-        description =
-                "Make a failing run as small as it can be and still fail in the same way: fewer"
-                        + " faults, operations, nodes, less time. Writes a scenario file that"
-                        + " replays, and says what happens in it.")
+        description = "Reduce a failing run to the fewest faults, operations and nodes and the"
+                + " shortest time that still fail in the same way. Writes the result as a"
+                + " scenario file and prints a summary of it.")
 public final class ShrinkCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
     @Parameters(
             paramLabel = "FILE|RUN-DIR",
-            description = "A scenario file with a seed that fails, or the folder of a failed run.")
+            description = "A scenario file with a failing seed, or the folder of a failed run.")
     private Path target;
 
     @Option(
             names = "--variant",
             paramLabel = "LABEL",
-            description = "Of a file with 'compare', the variant to shrink: version=25.2. Default:"
-                    + " the one that fails worst.")
+            description =
+                    "Variant to shrink in a file with 'compare', such as version=25.2. Default:"
+                            + " the one with the worst failure.")
     private Optional<String> variant = Optional.empty();
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "Real time after which the smallest so far is taken, with unit."
-                    + " Default: 60s.")
+            description =
+                    "Real-time limit, with a unit; the smallest scenario so far is the result. Default: 60s.")
     private String budget;
 
     @Option(
@@ -65,8 +65,9 @@ public final class ShrinkCommand implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Scenarios tried at the same time; the result does not depend on it, but"
-                    + " for what the budget allows. Default: the machine's processors.")
+            description =
+                    "Number of scenarios tried in parallel. It affects the result only through"
+                            + " the budget. Default: the number of processors.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin

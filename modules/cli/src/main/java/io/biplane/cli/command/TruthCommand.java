@@ -21,7 +21,9 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 
 /** {@code biplane truth}: published curves and closed forms, measured beside published. */
-@Command(name = "truth", description = "Reproduce published curves; measured beside published.")
+@Command(
+        name = "truth",
+        description = "Reproduce published Raft measurements and compare the results with them.")
 final class TruthCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -37,8 +39,8 @@ final class TruthCommand implements Callable<Integer> {
             paramLabel = "BUG",
             defaultValue = "NONE",
             description =
-                    "Break Raft on purpose: ${COMPLETION-CANDIDATES}. A bug of the election has to"
-                            + " fail a gate; others are found by the invariants.")
+                    "Run with a mutant of Raft: ${COMPLETION-CANDIDATES}. An election mutant must"
+                            + " fail a gate; the invariants detect the others.")
     private PlantedBug bug;
 
     @Mixin

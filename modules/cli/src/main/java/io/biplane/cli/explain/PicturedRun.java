@@ -107,7 +107,7 @@ public final class PicturedRun {
         OptionalLong crashedAt = OptionalLong.empty();
         Optional<Cone> cone;
         say("running " + header.file() + " with seed " + scenario.seed()
-                + " again, to learn what led to what");
+                + " again, to record the causal history");
         try {
             RunResult run = first(variant, log);
             check(variant, run);
@@ -137,7 +137,7 @@ public final class PicturedRun {
         if (cone.isEmpty()) {
             return told.after(result.map(PicturedRun::broken).orElse(List.of()));
         }
-        say("and once more, for the messages that the picture shows");
+        say("running it once more, to record the messages for the diagram");
         return drawn(told, scenario, second(scenario, cone.get().reader()), follow);
     }
 
@@ -161,7 +161,7 @@ public final class PicturedRun {
             return told.with(picture, Optional.of(page));
         } catch (IOException unwritable) {
             say(CommandFailure.unwritable(
-                            "the picture", unwritable, "copy the folder to another disk")
+                            "the diagram", unwritable, "copy the folder to another disk")
                     .getMessage());
             return told.with(picture, Optional.empty());
         }
@@ -195,7 +195,7 @@ public final class PicturedRun {
                         result.findings().thresholds().stream()
                                 .filter(bound -> bound.outcome() == Outcome.BROKEN)
                                 .map(bound -> bound.threshold().text() + ": " + bound.measured()))
-                .map(text -> "broken, with nothing to draw: " + text)
+                .map(text -> "failed, with no events to show: " + text)
                 .toList();
     }
 
@@ -281,8 +281,8 @@ public final class PicturedRun {
         if (!wanted.equals(digest)) {
             throw new CommandFailure(
                     ExitCode.DIVERGED,
-                    "the repeated run took another course: trace [" + digest + "], recorded "
-                            + wanted + "; nothing was written");
+                    "the rerun diverged: trace [" + digest + "], recorded " + wanted
+                            + "; nothing was written");
         }
     }
 }

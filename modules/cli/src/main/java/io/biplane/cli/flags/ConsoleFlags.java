@@ -11,13 +11,13 @@ public final class ConsoleFlags {
             names = "--color",
             paramLabel = "auto|always|never",
             defaultValue = "auto",
-            description = "When to use colours; auto follows NO_COLOR and the terminal.")
+            description = "When to use colours; auto respects NO_COLOR and detects a terminal.")
     private CliEnvironment.Colour colour;
 
     @Option(
             names = "--annotate",
             paramLabel = "github",
-            description = "Also print errors as annotations of that code host.")
+            description = "Also print errors as annotations for this CI service.")
     private Annotation annotation;
 
     /** Code hosts. */

@@ -24,31 +24,34 @@ public final class DemoFlags {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Nodes. Default: 3; 9 with --global.")
+            description = "Number of nodes. Default: 3, or 9 with --global.")
     private Optional<Integer> nodes = Optional.empty();
 
     @Option(
             names = "--demo-locality",
             paramLabel = "PLACE:PLACE...",
             split = ":",
-            description = "Where the nodes stand: region=us-east1,az=b:region=us-west1,az=a.")
+            description = "Localities of the nodes: region=us-east1,az=b:region=us-west1,az=a.")
     private List<String> localities = new ArrayList<>();
 
-    @Option(names = "--global", description = "Deal the nodes to three regions, far apart.")
+    @Option(names = "--global", description = "Spread the nodes over three distant regions.")
     private boolean isGlobal;
 
     @Option(
             names = "--virtualized",
             negatable = true,
-            description = "Call the virtual cluster main, not demoapp; or have none at all.")
+            description =
+                    "Name the virtual cluster main instead of demoapp, or turn virtualization off.")
     private Optional<Boolean> isVirtualized = Optional.empty();
 
     @Option(
             names = "--virtualized-empty",
-            description = "Begin without a virtual cluster beside the system's.")
+            description = "Start with only the system virtual cluster.")
     private boolean isEmpty;
 
-    @Option(names = "--insecure", description = "No TLS and no passwords; clients are root.")
+    @Option(
+            names = "--insecure",
+            description = "Use no TLS and no passwords; clients connect as root.")
     private boolean isInsecure;
 
     @Option(
@@ -62,48 +65,50 @@ public final class DemoFlags {
             names = "--sql-port",
             paramLabel = "N",
             defaultValue = "26257",
-            description = "Port of the first node; the others follow, the load balancer's is before"
-                    + " it. The next free block is taken if need be. Default: ${DEFAULT-VALUE}.")
+            description = "SQL port of the first node. Later nodes count up from it, and the load"
+                    + " balancer uses the port below it. If a port is in use, the next free block"
+                    + " is taken. Default: ${DEFAULT-VALUE}.")
     private int sqlPort;
 
     @Option(
             names = "--http-port",
             paramLabel = "N",
             defaultValue = "8080",
-            description = "Port of the first node's web console, metrics and health; the others"
-                    + " follow. Default: ${DEFAULT-VALUE}.")
+            description = "HTTP port of the first node (web console, metrics, health). Later nodes"
+                    + " count up from it. Default: ${DEFAULT-VALUE}.")
     private int httpPort;
 
     @Option(
             names = "--listening-url-file",
             paramLabel = "FILE",
-            description = "Write the URL there once clients may connect.")
+            description = "Write the connection URL to this file once clients can connect.")
     private Optional<Path> urlFile = Optional.empty();
 
     @Option(
             names = "--certs-dir",
             paramLabel = "DIR",
-            description = "Keep the server's certificate there; it is made on first use. Default:"
-                    + " ~/.biplane/certs.")
+            description =
+                    "Folder for the server's certificate, which is created on first use. Default:"
+                            + " ~/.biplane/certs.")
     private Optional<Path> certificates = Optional.empty();
 
     @Option(
             names = "--socket-dir",
             paramLabel = "DIR",
-            description = "Answer at unix sockets, too. They are their owner's alone, and let root"
-                    + " in without a password.")
+            description =
+                    "Also listen on Unix sockets. Only their owner can use them, and root needs"
+                            + " no password there.")
     private Optional<Path> sockets = Optional.empty();
 
     @Option(
             names = {"-e", "--execute"},
             paramLabel = "LINE",
-            description = "Carry out a statement or a command of the prompt, then end. May be given"
-                    + " several times.")
+            description = "Execute a statement or a prompt command, then exit. Repeatable.")
     private List<String> statements = new ArrayList<>();
 
     @Option(
             names = "--with-load",
-            description = "Have simulated clients busy beside the real ones.")
+            description = "Run simulated clients in addition to the real ones.")
     private boolean hasLoad;
 
     @Option(
@@ -115,13 +120,13 @@ public final class DemoFlags {
     @Option(
             names = "--record",
             paramLabel = "FILE",
-            description = "Keep the session there, for 'biplane replay FILE'.")
+            description = "Record the session to this file, for 'biplane replay FILE'.")
     private Optional<Path> recording = Optional.empty();
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of every random draw. Default: BIPLANE_SEED, 1.")
+            description = "Seed of all random choices. Default: BIPLANE_SEED, or 1.")
     private Optional<Long> seed = Optional.empty();
 
     /**

@@ -14,34 +14,35 @@ public final class InspectFlags {
     @Option(
             names = "--until",
             paramLabel = "TIME",
-            description =
-                    "End at this virtual time, with unit. Nothing is compared or stored then.")
+            description = "Stop at this virtual time, with a unit. Nothing is compared or stored.")
     private Optional<String> until = Optional.empty();
 
     @Option(
             names = "--step",
-            description = "Print each event of the trace; on a terminal, one each time Enter is"
-                    + " pressed, and 'b N' goes N events back.")
+            description =
+                    "Print each event of the trace. On a terminal, Enter prints the next event"
+                            + " and 'b N' goes back N events.")
     private boolean step;
 
     @Option(
             names = "--decisions",
             paramLabel = "STREAM",
             split = ",",
-            description = "Print each draw of these streams, as the key 'decisions' takes it: all,"
-                    + " a stream's name, or its first words, such as tcp or network.n1-n2.")
+            description = "Print each random choice of these streams, in the format of the key"
+                    + " 'decisions': all, a stream's name, or a prefix such as tcp or"
+                    + " network.n1-n2.")
     private List<String> streams = List.of();
 
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description =
-                    "With --step or --decisions: begin at this virtual time. Default: 0s, and for decisions the set-up.")
+            description = "Start --step or --decisions at this virtual time. Default: 0s, or the"
+                    + " cluster's set-up for --decisions.")
     private Optional<String> from = Optional.empty();
 
     public boolean isWanted() {
         if (from.isPresent() && !isListing()) {
-            throw CommandFailure.usage("--from goes with --step or --decisions");
+            throw CommandFailure.usage("--from needs --step or --decisions");
         }
         return isListing() || until.isPresent();
     }

@@ -14,8 +14,8 @@ public final class MessageFlags {
     @Option(
             names = "--messages",
             paramLabel = "STEP",
-            description = "Step, by id or verb, around which messages.svg shows every message."
-                    + " Default: the first.")
+            description =
+                    "Step (id or verb) whose messages are shown in messages.svg. Default: the first.")
     private Optional<String> step = Optional.empty();
 
     public boolean isGiven() {

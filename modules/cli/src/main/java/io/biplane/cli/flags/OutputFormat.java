@@ -8,7 +8,7 @@ public final class OutputFormat {
             names = "--format",
             paramLabel = "text|json",
             defaultValue = "text",
-            description = "json is for programs.")
+            description = "Output format.")
     private Form form;
 
     /** Forms. */

@@ -89,7 +89,7 @@ public final class Problems {
         if (!names.isEmpty()) {
             String where =
                     names.get(0) + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "");
-            environment.tell("a swarm does not judge what stands under 'as_written' in "
+            environment.tell("a swarm does not check the expectations under 'as_written' in "
                     + Visible.lines(where) + "; 'biplane run FILE --seeds A..B' does");
         }
     }

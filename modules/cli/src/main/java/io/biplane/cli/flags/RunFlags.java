@@ -73,8 +73,8 @@ public final class RunFlags {
             names = "--jobs",
             paramLabel = "N",
             description =
-                    "Variants, or with --seeds seeds, that run at the same time; results do not depend on it."
-                            + " Default: all, at most the machine's processors.")
+                    "Number of variants, or of seeds with --seeds, that run in parallel; it does"
+                            + " not affect results. Default: the number of processors.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Mixin
@@ -148,12 +148,12 @@ public final class RunFlags {
     public void refuseOfOneRun() {
         if (hasJsonRows()) {
             throw CommandFailure.usage(
-                    "--display-format incremental-json tells the seconds of one run;"
-                            + " with --seeds take --format json");
+                    "--display-format incremental-json prints the rows of a single run; with"
+                            + " --seeds use --format json");
         }
         if (verbose || messageFlags.isGiven()) {
             throw CommandFailure.usage((verbose ? "--verbose" : "--messages")
-                    + " tells what happened in one run; take --seed N for the one to look at");
+                    + " applies to a single run; choose one with --seed N");
         }
     }
 

@@ -32,78 +32,77 @@ public final class ScenarioFlags {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of every random draw. Default: BIPLANE_SEED, the scenario's, 1.")
+            description =
+                    "Seed of all random choices. Default: BIPLANE_SEED, the scenario's seed, or 1.")
     private Optional<Long> seed = Optional.empty();
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
-            description = "Virtual end of the run, with unit: 90s, 5m.")
+            description = "Virtual duration of the run, with a unit: 90s, 5m.")
     private Optional<String> duration = Optional.empty();
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Nodes of the cluster.")
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes.")
     private Optional<String> nodes = Optional.empty();
 
     @Option(
             names = "--concurrency",
             paramLabel = "N",
-            description = "Clients of each load; 4n means four for each node.")
+            description = "Clients per load; 4n means four per node.")
     private Optional<String> concurrency = Optional.empty();
 
-    @Option(
-            names = "--max-rate",
-            paramLabel = "N",
-            description = "Operations per second of each load.")
+    @Option(names = "--max-rate", paramLabel = "N", description = "Operations per second per load.")
     private Optional<String> maxRate = Optional.empty();
 
     @Option(
             names = "--read-percent",
             paramLabel = "N",
-            description = "Share of reads of each kv load, in percent.")
+            description = "Percentage of reads in each kv load.")
     private Optional<String> readPercent = Optional.empty();
 
     @Option(
             names = "--ramp",
             paramLabel = "TIME",
-            description = "Time over which each load's rate rises from nothing, with unit.")
+            description = "Time over which each load's rate rises from zero, with a unit.")
     private Optional<String> ramp = Optional.empty();
 
     @Option(
             names = {"--faults", "--nemesis"},
             paramLabel = "none|VERB,VERB...",
-            description = "Only these verbs of the timeline are carried out; what depends on others"
-                    + " is left out.")
+            description =
+                    "Execute only the steps with these verbs. Steps and expectations that depend"
+                            + " on other steps are skipped.")
     private Optional<String> faults = Optional.empty();
 
     @Option(
             names = "--set",
             paramLabel = "PATH=VALUE",
-            description = "Any key of the file: clusters.east.version=25.2, timeline.crash.for=5s."
-                    + " Of a compared key this value is left. May be given several times.")
+            description = "Override any key of the file: clusters.east.version=25.2,"
+                    + " timeline.crash.for=5s. For a compared key, only this value runs."
+                    + " Repeatable.")
     private List<String> settings = new ArrayList<>();
 
     @Option(
             names = "--strict",
             description =
-                    "Fail when a step of the timeline does not happen as written: never fires,"
-                            + " acts on nobody, changes nothing, overlaps another, is cut off.")
+                    "Fail if a step does not happen as written: it never fires, has no target or"
+                            + " no effect, overlaps another step, or is cut off.")
     private boolean strict;
 
     @Option(
             names = "--swarm",
             description =
-                    "Each seed draws which faults of the timeline it has, how hard they are, and"
-                            + " conditions the file leaves open, as in biplane swarm.")
+                    "Let the seed choose a subset of the timeline's faults, their severity, and"
+                            + " the conditions that the file leaves open, as biplane swarm does.")
     private boolean swarm;
 
     @Option(
             names = "--draws-of",
             paramLabel = "SEED[@TIME],...",
-            description =
-                    "With --swarm: seeds that draw the run's faults and conditions instead of --seed;"
-                            + " the first all, each later one a part anew. One with a time, as 17@12.5s,"
-                            + " makes all other decisions until then. So biplane swarm comes"
-                            + " back to what led to something new.")
+            description = "With --swarm: seeds that choose the faults and conditions in place of"
+                    + " --seed. The first chooses all of them, and each later one replaces a part."
+                    + " A seed with a time, such as 17@12.5s, makes all other decisions up to that"
+                    + " time. biplane swarm uses this to revisit runs that reached new coverage.")
     private String drawsOf = "";
 
     /**
@@ -158,7 +157,7 @@ public final class ScenarioFlags {
 
     private ScenarioFile swarmed(ScenarioFile read) throws InvalidScenario {
         if (!swarm && !drawsOf.isEmpty()) {
-            throw CommandFailure.usage("--draws-of is for --swarm, which is missing");
+            throw CommandFailure.usage("--draws-of needs --swarm");
         }
         if (!swarm) {
             return read;
@@ -178,7 +177,7 @@ public final class ScenarioFlags {
             return LineageText.parse(text);
         } catch (BadValue wrong) {
             throw CommandFailure.usage(flag + " " + text + ": " + wrong.getMessage()
-                    + "; write it as the swarm has told it, such as 5,402,17@12.5s");
+                    + "; write it as the swarm printed it, such as 5,402,17@12.5s");
         }
     }
 
@@ -309,7 +308,7 @@ public final class ScenarioFlags {
         ScenarioFile plain = source.with(others);
         if (!plain.hasFixedNodes()) {
             throw CommandFailure.usage("--concurrency " + text + ": the nodes of " + plain.file()
-                    + " are drawn or compared; give a number of clients, or --nodes");
+                    + " are random or compared; give a number of clients, or --nodes");
         }
         int perNode = Integer.parseInt(text.substring(0, text.length() - 1));
         Scenario scenario = plain.scenarios(plain.seed()).get(0);

@@ -52,8 +52,9 @@ final class DecisionList implements Decided.Reader {
     /** A sentence for each name that has listed nothing because it means nothing here. */
     List<String> unknown() {
         return silent.stream()
-                .map(name -> "no stream '" + name + "' has drawn; the names of those that have"
-                        + " begin with " + String.join(", ", known))
+                .map(name -> "no stream '" + name
+                        + "' made a random choice; the names of those that did begin with "
+                        + String.join(", ", known))
                 .toList();
     }
 }

@@ -83,9 +83,9 @@ public final class Inspector {
                                         && variant.trace().endedAtNanos()
                                                 >= scenario.horizonNanos());
                 if (isBehindHorizon) {
-                    console.line(
-                            style.plain(
-                                    "--until stops no run behind its horizon: event and trace are those of its end, after the recovery"));
+                    console.line(style.plain(
+                            "--until has no effect after the horizon: the event and trace are those at"
+                                    + " the end of the run, after the recovery"));
                 }
             }
             decisions

@@ -160,7 +160,7 @@ public final class Stepping implements Inspection.Reader {
                 long events = back.group(1) == null ? 1 : Long.parseLong(back.group(1));
                 askAt = Math.max(1, count - events);
                 wish = Wish.BACK;
-                say("back by " + (count - askAt) + ": the run is made again until there");
+                say("back by " + (count - askAt) + ": repeating the run up to that event");
                 return;
             }
             say("Enter: next event; a number: that many; b [N]: back; c: all; q: end");

@@ -141,7 +141,7 @@ public final class SweepRunner {
                 environment
                         .err()
                         .print("biplane: seed " + seed
-                                + " draws what cannot happen; nothing was run\n");
+                                + " chooses an impossible value; nothing was run\n");
                 throw drawn;
             }
         }

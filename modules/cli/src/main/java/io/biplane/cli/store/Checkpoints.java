@@ -99,7 +99,7 @@ public final class Checkpoints {
         }
         return last < 0
                 ? Optional.empty()
-                : Optional.of("the traces part after the last checkpoint, at " + last + "s");
+                : Optional.of("the traces diverge after the last checkpoint, at " + last + "s");
     }
 
     /** Those of these at whose variant and time another run has one, too. */
@@ -132,8 +132,8 @@ public final class Checkpoints {
     private static String words(String label, long same, long other) {
         String variant = label.isEmpty() ? "" : " of " + label;
         return same < 0
-                ? "the traces" + variant + " part before 0s, while the cluster is set up"
-                : "the traces" + variant + " part between " + same + "s and " + other
+                ? "the traces" + variant + " diverge before 0s, while the cluster is set up"
+                : "the traces" + variant + " diverge between " + same + "s and " + other
                         + "s of virtual time";
     }
 }

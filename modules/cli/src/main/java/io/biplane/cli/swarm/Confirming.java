@@ -77,7 +77,7 @@ record Confirming(
             Files.createDirectories(own);
             Files.writeString(own.resolve(file.getFileName()), read, StandardCharsets.UTF_8);
             throw new IOException(
-                    file + " has changed since the swarm read it; it lies there as it was");
+                    file + " has changed since the swarm read it; the original is stored there");
         }
     }
 

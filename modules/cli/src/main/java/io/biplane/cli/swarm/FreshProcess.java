@@ -111,7 +111,7 @@ record FreshProcess(BooleanSupplier interrupted) {
         boolean isStopped = stopped.find();
         if (line.filter(whole -> !whole.isInterrupted()).isEmpty() && !isStopped) {
             throw new IOException("its process ended with " + exitCode
-                    + " before the run did; what it said is in output.txt there");
+                    + " before the run did; its output is in output.txt there");
         }
         if (run.ending() != SeedRun.Ending.CRASHED
                 && logged.contains(OutOfMemoryError.class.getName())) {
@@ -119,7 +119,7 @@ record FreshProcess(BooleanSupplier interrupted) {
         }
         if (exitCode == ExitCode.USAGE.number()) {
             throw new IOException(
-                    "its process could not write all of it; what it said is in output.txt there");
+                    "its process could not write all results; its output is in output.txt there");
         }
         List<String> digests =
                 run.variants().stream().map(SeedRun.Variant::digest).toList();

@@ -51,9 +51,9 @@ final class OrderedRuns implements Simulator {
             throw new CommandFailure(ExitCode.BAD_SCENARIO, drawn.getMessage());
         } catch (InvalidScenario here) {
             // The same build has read the same file: what is missing is a class of the user's own.
-            throw CommandFailure.usage("this worker cannot make the swarm's runs: "
+            throw CommandFailure.usage("this worker cannot execute the swarm's runs: "
                     + here.problems().get(0).message()
-                    + "; start it with what the swarm was started with");
+                    + "; start it with the same build and class path as the swarm");
         }
     }
 

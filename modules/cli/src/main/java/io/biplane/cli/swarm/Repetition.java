@@ -53,7 +53,8 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
         repeated.read().forEach(run -> again.put(Orders.name(run.file(), run.seed()), run));
         repeated.remove();
         if (hasFailed) {
-            err.print("biplane: no other process could make some runs again: " + output + "\n");
+            err.print("biplane: some runs could not be repeated in another process: " + output
+                    + "\n");
             err.flush();
         } else {
             Files.deleteIfExists(output);

@@ -33,9 +33,8 @@ import java.util.stream.Stream;
 /** {@code biplane swarm}: looks for seeds that break a promise. */
 @Command(
         name = "swarm",
-        description =
-                "Run scenarios with many seeds, each with faults of its own, and look for what"
-                        + " breaks.")
+        description = "Run scenarios with many seeds, each with its own subset of faults, and"
+                + " search for failures.")
 public final class SwarmCommand implements Callable<Integer> {
     static final String FLAG = "--swarm";
 
@@ -166,7 +165,7 @@ public final class SwarmCommand implements Callable<Integer> {
                 environment
                         .err()
                         .print("biplane: " + file.file() + " with seed " + seed
-                                + " draws what cannot happen; nothing was run\n");
+                                + " chooses an impossible value; nothing was run\n");
                 throw drawn;
             }
         }

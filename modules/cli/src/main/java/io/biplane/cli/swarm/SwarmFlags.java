@@ -35,92 +35,99 @@ final class SwarmFlags {
             names = "--seeds",
             paramLabel = "A..B|A,B,...",
             defaultValue = "1..100",
-            description = "Seeds that each file is run with. Default: 1..100.")
+            description = "Seeds to run each file with. Default: 1..100.")
     private String seeds;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Runs at the same time; what they come to does not depend on it. Default:"
-                    + " the machine's processors. With --bind 0 leaves all to workers.")
+            description =
+                    "Number of parallel runs; it does not affect results. With --bind, 0 leaves"
+                            + " all runs to workers. Default: the number of processors.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
-            description = "Real time for everything, with unit: 10m. No run begins after it, and"
-                    + " running ones are given up. Default: none.")
+            description =
+                    "Real-time limit for the swarm, with a unit: 10m. Runs still in progress then"
+                            + " are abandoned. Default: none.")
     private Optional<String> budget = Optional.empty();
 
     @Option(
             names = "--seed-budget",
             paramLabel = "TIME",
             defaultValue = "5m",
-            description = "Real time for one run, which has run out after it. Default: 5m.")
+            description = "Real-time limit per run. Default: 5m.")
     private String seedBudget;
 
     @Option(
             names = "--class-budget",
             paramLabel = "N",
-            description = "End the swarm when so many runs are broken in the same way: each costs a"
-                    + " process of its own, and tells nothing new. Default: none.")
+            description =
+                    "Stop when this many runs have failed in the same way. Each failure costs a"
+                            + " process to confirm it. Default: none.")
     private Optional<Integer> classBudget = Optional.empty();
 
     @Option(
             names = "--from",
             paramLabel = "MARK[:SEED]",
             description =
-                    "Begin the search at a mark of the timeline: up to it every run is that of"
-                            + " one seed, 1 unless named. Of a run with --draws-of those follow: behind:731:5,402.")
+                    "Start the search at a mark of the timeline. Up to the mark, every run uses"
+                            + " one seed (default 1): MARK or MARK:SEED. For a run with --draws-of, append"
+                            + " those seeds: MARK:731:5,402.")
     private Optional<String> from = Optional.empty();
 
     @Option(
             names = "--no-explore",
             description =
-                    "Let every seed draw its faults and conditions for itself. Without this, later"
-                            + " runs of a swarm have those of earlier ones that reached something"
-                            + " new.")
+                    "Let every seed choose its faults and conditions independently. By default,"
+                            + " later runs reuse the choices of earlier runs that reached new coverage.")
     private boolean noExplore;
 
     @Option(
             names = "--repeat",
             paramLabel = "N",
             defaultValue = "20",
-            description = "Make each Nth run again in another process, which has to see the same;"
-                    + " 0 for none. Default: 20.")
+            description =
+                    "Repeat every Nth run in another process and compare the traces; 0 turns this"
+                            + " off. Default: 20.")
     private int repeat;
 
     @Option(
             names = "--gate",
-            description =
-                    "For builds: succeed only if every seed was run and the floors were reached."
-                            + " A budget that ends first is no success.")
+            description = "For CI: succeed only if every seed ran and all coverage minimums were"
+                    + " reached. Running out of budget first is a failure.")
     private boolean gate;
 
     @Option(
             names = "--floor",
             paramLabel = "NAME=N",
             description =
-                    "What has to be tried at least; without --gate the budget may end once it is: runs (default: all), faults that"
-                            + " took effect, of each kind in the files, which need one (1), sometimes: runs that see each (1), operations acknowledged (1), served:"
-                            + " percent of runs in which every load was served after the last fault (100),"
-                            + " canary: whether runs with a planted violation have to fail (1). A word of sometimes or a point of buggify: runs that reach it (0).")
+                    "Coverage minimums, with defaults in brackets. Without --gate, the budget may"
+                            + " end the swarm once they are reached. runs: runs completed (all). faults:"
+                            + " faults that took effect, per kind in the files, which need at least one"
+                            + " (1). sometimes: runs that reach each event (1). operations: acknowledged"
+                            + " operations (1). served: percentage of runs in which every load was served"
+                            + " after the last fault (100). canary: 1 if runs with an injected violation"
+                            + " must fail (1). A 'sometimes' event or a buggify point: runs that reach it"
+                            + " (0).")
     private Map<String, String> floors = new LinkedHashMap<>();
 
     @Option(
             names = "--bind",
             paramLabel = "HOST:PORT",
             description =
-                    "Listen there for 'biplane worker --join', which makes runs too. Port 0 is any"
-                            + " free one. Who reaches it can send results: a network you trust.")
+                    "Listen on this address for workers ('biplane worker --join'). Port 0 picks a"
+                            + " free port. Anyone who can reach it can submit results, so use a trusted"
+                            + " network.")
     private Optional<String> bind = Optional.empty();
 
     @Option(
             names = "--resume",
             paramLabel = "FOLDER",
-            description =
-                    "Go on with a swarm that was interrupted or killed, such as store/current:"
-                            + " the same files, flags and seeds.")
+            description = "Continue an interrupted or killed swarm, such as store/current. Give the"
+                    + " same files, flags and seeds.")
     private Optional<Path> resume = Optional.empty();
 
     @Option(
@@ -131,7 +138,7 @@ final class SwarmFlags {
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "No rows and no progress; summary and verdict only.")
+            description = "Print only the summary and the verdict, without rows or progress.")
     private boolean quiet;
 
     SeedList seeds() {
@@ -242,9 +249,9 @@ final class SwarmFlags {
                 mechanisms.put(name, (int) floor(name, 0));
             } else if (!FLOORS.contains(name)) {
                 throw CommandFailure.usage(
-                        "--floor: there is no floor '" + name + "'; there are "
+                        "--floor: there is no coverage minimum '" + name + "'; there are "
                                 + String.join(", ", FLOORS)
-                                + ", words of sometimes such as snapshot_sent, and points of buggify such as log.cut_early");
+                                + ", 'sometimes' events such as snapshot_sent, and buggify points such as log.cut_early");
             }
         }
         if (floor("runs", runs) > runs) {

@@ -145,7 +145,7 @@ final class SwarmRunner {
                 && swarm.runs().stream().allMatch(orders::isWhole)
                 && !(isLate && swarm.runs().stream().anyMatch(Confirming::isOwed))
                 && !(flags.isGate() && (isLate || Repetition.missing(swarm) > 0));
-        String goOn = "go on with --resume " + ShellWord.of(journal.path().getParent());
+        String goOn = "continue with --resume " + ShellWord.of(journal.path().getParent());
         if (code == ExitCode.INTERRUPTED) {
             environment.tell(goOn);
         } else if (isWhole) {
@@ -176,18 +176,19 @@ final class SwarmRunner {
             missed.add(
                     "budget: it ended before the gate did; give a longer --budget, or fewer --seeds");
         } else if (isLate && missed.stream().anyMatch(floor -> floor.startsWith("runs:"))) {
-            missed.add("budget: it ended before the floors were reached; give a longer --budget");
+            missed.add(
+                    "budget: it ended before the coverage minimums were reached; give a longer --budget");
         } else if (flags.isGate()
                 && swarm.runs().stream().anyMatch(run -> run.run().isEmpty())) {
             missed.add("budget: it ended runs; give a longer --seed-budget, unless they hang");
         } else if (flags.isGate() && unrepeated > 0) {
             missed.add(
-                    "repeated: " + unrepeated + " runs could not be made again by another process");
+                    "repeated: " + unrepeated + " runs could not be repeated in another process");
         }
         if (missed.isEmpty()
                 && swarm.share(SwarmRun.Verdict.HELD).count() == 0
                 && swarm.share(SwarmRun.Verdict.BROKEN).count() == 0) {
-            missed.add("runs: none held, and none was broken");
+            missed.add("runs: none passed, and none failed");
         }
         return missed;
     }

@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 /** {@code biplane worker}: makes runs for a swarm on another machine. */
 @Command(
         name = "worker",
-        description = "Make runs for a swarm that listens with --bind, on this machine or another.")
+        description =
+                "Execute runs for a swarm that listens with --bind, on this machine or another.")
 public final class WorkerCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -33,28 +34,29 @@ public final class WorkerCommand implements Callable<Integer> {
             names = "--join",
             required = true,
             paramLabel = "HOST:PORT",
-            description = "Where the swarm listens. One that is not there yet, or is started again,"
-                    + " is waited for.")
+            description =
+                    "Address of the swarm. The worker waits for a swarm that has not started yet"
+                            + " or is restarting.")
     private String join;
 
     @Option(
             names = "--bind",
             paramLabel = "HOST[:PORT]",
             defaultValue = "127.0.0.1",
-            description = "Address of this machine under which the swarm reaches it. Default:"
-                    + " 127.0.0.1, any free port, which is for a swarm on this machine.")
+            description = "Address at which the swarm reaches this worker. Default: 127.0.0.1 and a"
+                    + " free port, for a swarm on this machine.")
     private String bind;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Runs at the same time. Default: the machine's processors.")
+            description = "Number of parallel runs. Default: the number of processors.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = {"-o", "--out"},
             paramLabel = "DIR",
-            description = "Folder where results wait until the swarm has them. Default:"
+            description = "Folder that keeps results until the swarm has received them. Default:"
                     + " BIPLANE_OUT, or store.")
     private Optional<Path> out = Optional.empty();
 
@@ -77,7 +79,7 @@ public final class WorkerCommand implements Callable<Integer> {
                 out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")))
                         .resolve("worker"));
         if (settings.coordinator().port() == 0) {
-            throw CommandFailure.usage("--join needs the port that the swarm has told, not 0");
+            throw CommandFailure.usage("--join needs the port that the swarm printed, not 0");
         }
         if (settings.coordinator().equals(settings.bind())) {
             throw CommandFailure.usage("--bind is where this worker listens, and " + settings.bind()

@@ -23,7 +23,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "workload",
         description =
-                "Make and fill a load tool's tables in a cluster that serves, as a demo does.")
+                "Create and fill the tables of a load generator in a running cluster, such as a demo.")
 public final class WorkloadCommand implements Callable<Integer> {
     private static final int SCALE_MAX = 10_000;
     private static final String DUPLICATE_TABLE = "42P07";
@@ -41,7 +41,7 @@ public final class WorkloadCommand implements Callable<Integer> {
         PGBENCH
     }
 
-    @Parameters(index = "0", paramLabel = "init", description = "Make and fill the tables.")
+    @Parameters(index = "0", paramLabel = "init", description = "Create and fill the tables.")
     private Verb verb;
 
     @Parameters(index = "1", paramLabel = "pgbench", description = "For 'pgbench -n -S URL'.")
@@ -51,7 +51,8 @@ public final class WorkloadCommand implements Callable<Integer> {
             names = "--scale",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Branches, each with 100,000 accounts. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of branches, each with 100,000 accounts. Default: ${DEFAULT-VALUE}.")
     private int scale;
 
     @Option(
@@ -59,10 +60,11 @@ public final class WorkloadCommand implements Callable<Integer> {
             paramLabel = "URL",
             defaultValue =
                     "postgresql://demo:demo@127.0.0.1:26256/defaultdb?options=-ccluster%3Ddemoapp",
-            description = "Where. Default: a demo with its usual ports and password.")
+            description =
+                    "URL of the cluster. Default: a demo with its default ports and password.")
     private String url;
 
-    @Option(names = "--drop", description = "Replace tables that are there.")
+    @Option(names = "--drop", description = "Replace existing tables.")
     private boolean isDropping;
 
     @Mixin

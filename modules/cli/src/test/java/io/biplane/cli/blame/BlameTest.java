@@ -182,8 +182,8 @@ class BlameTest {
         Files.writeString(kept, Files.readString(kept).replace("rate: 10", "rate: 11"));
         assertRefused(
                 5,
-                "takes another course than when it was recorded; blame the file: biplane blame "
-                        + file + " --seed 10\n",
+                "diverges from its recording; blame the file: biplane blame " + file
+                        + " --seed 10\n",
                 "blame",
                 "" + store.resolve("latest"),
                 "--out",
@@ -224,7 +224,7 @@ class BlameTest {
                 "--out=" + folder.resolve("b.svg"));
 
         assertThat(session.out())
-                .contains("1 of 1 futures fail from the beginning, which are too few")
+                .contains("1 of 1 futures fail from the beginning, too few")
                 .doesNotContain("no way back");
     }
 
@@ -411,7 +411,7 @@ class BlameTest {
 
         assertThat(ofFolder.out())
                 .contains(
-                        "the steps were not drawn anew",
+                        "the steps were not sampled again",
                         "replay " + crashed.resolve("scenario.yaml") + " --seed 7");
     }
 }

@@ -118,7 +118,8 @@ class BlamedInvariantTest {
         };
 
         assertThat(blame("1200ms", unlucky))
-                .contains("1.200s    0 of 4 ", "nothing until the horizon decides it");
+                .contains(
+                        "1.200s    0 of 4 ", "depends only on random choices during the recovery");
     }
 
     /** The node comes back while the cluster recovers for the final reads. */

@@ -51,13 +51,13 @@ class GreenForNothingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            check ./ --budget p99<1ns                      | --budget goes with --model
-            check ./ --load kv                             | --load goes with --model
+            check ./ --budget p99<1ns                      | --budget needs --model
+            check ./ --load kv                             | --load needs --model
             check ./h.edn -m register --only raed          | has no 'raed' (did you mean 'read'?)
             check ./h.edn -m register --load kv            | --load: the history has no 'kv'
-            check ./h.edn -m register --draw ./a.yaml      | neither a folder nor an .svg file
-            check ./h.edn -m list-append:read-committed --level serializable | --level means nothing
-            run ./a.yaml --set nodes=1..3 --concurrency 2n | are drawn or compared
+            check ./h.edn -m register --draw ./a.yaml      | exists and is not an .svg file
+            check ./h.edn -m list-append:read-committed --level serializable | --level has no effect
+            run ./a.yaml --set nodes=1..3 --concurrency 2n | are random or compared
             workload init pgbench --url postgres://h:99999 | is no URL
             """)
     void wrong_usage_is_told(String command, String words) {
@@ -122,7 +122,7 @@ class GreenForNothingTest {
 
         assertThat(folder.resolve("store/latest/report.html"))
                 .content()
-                .containsPattern("legal but rare: [a-z._]+ [1-9]");
+                .containsPattern("buggify point fired: [a-z._]+ [1-9]");
     }
 
     @Test
@@ -187,7 +187,7 @@ class GreenForNothingTest {
 
         Files.writeString(checkpoints, "\t0\tab\n");
         assertThat(run("replay " + past)).as(session.err()).isEqualTo(5);
-        assertThat(session.err()).contains("the traces part before 0s");
+        assertThat(session.err()).contains("the traces diverge before 0s");
     }
 
     @Test

@@ -45,7 +45,7 @@ class MisleadingAnswersTest {
         write("a.yaml", ROWS);
         write("b.yaml", ROWS.replace("VALUES (2)", "VALUES (1)"));
         assertThat(run("diff ./a.yaml ./b.yaml")).isEqualTo(1);
-        assertThat(session.out()).startsWith("the runs part at 0.300000000s");
+        assertThat(session.out()).startsWith("the runs diverge at 0.300000000s");
     }
 
     @Test
@@ -54,7 +54,7 @@ class MisleadingAnswersTest {
         write("b.yaml", ROWS + "compare: { timeline.still.for: [100ms, 300ms] }\n");
         assertThat(run("diff ./a.yaml ./b.yaml")).isEqualTo(1);
         assertThat(session.out())
-                .contains("=== for=200ms against for=300ms ===\nthe runs part at 0.800");
+                .contains("=== for=200ms against for=300ms ===\nthe runs diverge at 0.800");
     }
 
     @Test

@@ -162,7 +162,7 @@ class DiffTest {
                 .as(session.err())
                 .isEqualTo(1);
         assertThat(session.out())
-                .startsWith("the runs part at 1.000000000s, after ")
+                .startsWith("the runs diverge at 1.000000000s, after ")
                 .containsPattern(other + " goes on with\n> +1\\.000000000s +[0-9]+ +control\n"
                         + " +1\\.000000000s +[0-9]+ +n2 +fault +host.pause\n")
                 .contains("the scenarios differ", "  +   - id: still");
@@ -188,9 +188,9 @@ class DiffTest {
         String recorded = Files.readString(line);
         Files.writeString(line, recorded.replaceAll("build=\\S+", "build=0.0.1-old"));
         assertRefused(5, "was recorded by build 0.0.1-old", "diff", run, file);
-        assertRefused(5, "run it anew: biplane run " + file + " --seed 1", "diff", run, file);
+        assertRefused(5, "run it again: biplane run " + file + " --seed 1", "diff", run, file);
         Files.writeString(line, recorded.replaceAll("trace=\\S+", "trace=00000000000000aa"));
-        assertRefused(5, "takes another course than when it was recorded", "diff", run, file);
+        assertRefused(5, "diverges from its recording", "diff", run, file);
     }
 
     @Test
@@ -207,7 +207,7 @@ class DiffTest {
         for (String change : List.of("disk.sync=2ms", "network.between_zones=3ms")) {
             Session session = session();
             assertThat(session.run("diff", small, "--set", change)).isEqualTo(1);
-            Matcher parted = Pattern.compile("the runs part at (\\S+)s .*after [1-9]")
+            Matcher parted = Pattern.compile("the runs diverge at (\\S+)s .*after [1-9]")
                     .matcher(session.out());
             assertThat(parted.find()).as(session.out()).isTrue();
             String lastSame =
@@ -280,7 +280,7 @@ class DiffTest {
                         "diff", file, "--set", "load.kv.keys=5", "--set", "load.kv.clients=3"))
                 .as(another.err())
                 .isEqualTo(1);
-        assertThat(another.out().lines().filter(line -> line.contains("the runs part")))
+        assertThat(another.out().lines().filter(line -> line.contains("the runs diverge")))
                 .hasSize(4);
 
         Session mirrored = session();

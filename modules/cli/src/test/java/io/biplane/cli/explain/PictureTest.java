@@ -159,7 +159,7 @@ class PictureTest {
         assertThat(session.out())
                 .contains(
                         "power_off n1,n2,n3 is healed since 2.200 s",
-                        "nobody may serve main.kv/1",
+                        "no node may serve main.kv/1",
                         "slowest of kv");
         Session json = session(losing);
         assertThat(json.run("explain", run, "--format", "json")).isZero();
@@ -314,7 +314,7 @@ class PictureTest {
                 """);
 
         assertThat(explained(run))
-                .startsWith("broken, with nothing to draw: duration < 1s")
+                .startsWith("failed, with no events to show: duration < 1s")
                 .doesNotContain("picture ");
     }
 
