@@ -118,11 +118,11 @@ class ActingSettingsTest {
         StringBuilder page = new StringBuilder("""
                 # Cluster settings
 
-                All settings of the modelled system are known: they can be set, overridden and shown, and wrong values are refused. The simulation acts
-                on those in the first table; each is declared by the class that works by it, and its effect is seen in the test beside it. `lint` and
-                `run` note any other that a scenario sets. This page is generated (`-Dgolden.rewrite=true`).
+                All settings of the modelled system can be set, overridden and shown, and invalid values are refused. Those in the first table affect the
+                simulation; the table names the class that reads each and the test that shows its effect. `lint` and `run` print a note if a scenario sets
+                any other setting. This page is generated (`-Dgolden.rewrite=true`).
 
-                | setting | type | default | scope | acts in | seen in |
+                | setting | type | default | scope | read by | tested in |
                 | --- | --- | --- | --- | --- | --- |
                 """);
         TreeMap<String, List<String>> waiting = new TreeMap<>();
@@ -145,7 +145,8 @@ class ActingSettingsTest {
                 waiting.computeIfAbsent(mechanism, key -> new ArrayList<>()).add("`" + name + "`");
             }
         }
-        page.append("\n## What the others wait for\n\n| mechanism | settings |\n| --- | --- |\n");
+        page.append(
+                "\n## Settings without effect\n\n| missing mechanism | settings |\n| --- | --- |\n");
         waiting.forEach((mechanism, names) -> page.append("| ")
                 .append(mechanism)
                 .append(" | ")

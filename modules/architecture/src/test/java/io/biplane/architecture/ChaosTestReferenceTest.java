@@ -26,8 +26,8 @@ class ChaosTestReferenceTest {
     @Test
     void the_page_is_what_the_annotations_say() throws IOException, ReflectiveOperationException {
         StringBuilder page = new StringBuilder("# Reference of chaos tests\n\n"
-                + "What a test may say of itself, in package `io.biplane.junit`."
-                + " [chaos-tests.md](chaos-tests.md) begins with the first test.\n\n"
+                + "The annotations of a chaos test, in package `io.biplane.junit`."
+                + " [chaos-tests.md](chaos-tests.md) starts with a first test.\n\n"
                 + "This page is generated from the annotations: `mvn test -pl modules/architecture"
                 + " -am -Dtest=ChaosTestReferenceTest -Dsurefire.failIfNoSpecifiedTests=false"
                 + " -Dgolden.rewrite=true`.\n");
@@ -45,7 +45,7 @@ class ChaosTestReferenceTest {
     private static void addAnnotation(StringBuilder page, List<MatchResult> comments)
             throws ReflectiveOperationException {
         Class<?> type = Class.forName("io.biplane.junit." + comments.get(0).group(2));
-        page.append("\n## `@%s`\n\n%s\n\nIt stands on: %s.\n"
+        page.append("\n## `@%s`\n\n%s\n\nAllowed on: %s.\n"
                 .formatted(type.getSimpleName(), prose(comments.get(0)), places(type)));
         if (comments.size() != 1 + type.getDeclaredMethods().length) {
             throw new AssertionError("an element of " + type + " has no Javadoc");

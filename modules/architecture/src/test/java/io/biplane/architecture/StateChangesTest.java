@@ -221,12 +221,12 @@ class StateChangesTest {
         StringBuilder page = new StringBuilder("""
                 # State changes
 
-                What a run tells of itself: a line each in `events.jsonl` and in a node's log (`network.log` for faults of links), `event(kind)` in a scenario, and a word of `sometimes` where there is one. Kind
-                and fields are part of the digest: what changes here changes digests, and CHANGELOG says why. This page is generated (`-Dgolden.rewrite=true`).
+                Each state change is a line in `events.jsonl` and in a node's log (`network.log` for network faults). A scenario refers to it as `event(kind)`, or by its word for
+                `sometimes` if it has one. Kinds and fields are part of the trace digest. This page is generated (`-Dgolden.rewrite=true`).
 
                 A line of `events.jsonl` has `time`, `cluster` where there are several, `host`, `event`, which is the kind, and the kind's fields. `time` is in nanoseconds since
-                the run's zero, as in `history.jsonl`. Zero is when the set-up is over, which is not known while its lines are written: they count from minus one day
-                (-86400000000000), the start of the simulation. So every negative time is of the set-up, and distances among them are true; their distance to zero is not.
+                the run's zero, as in `history.jsonl`. Zero is the end of the set-up, which is not yet known while the set-up's lines are written. Their times count from minus one day
+                (-86400000000000), the start of the simulation. Every negative time therefore belongs to the set-up; intervals between them are exact, but not their distance to zero.
 
                 | kind | fields | word | record |
                 | --- | --- | --- | --- |

@@ -102,7 +102,7 @@ class TraceNamesTest {
         StringBuilder page = new StringBuilder("""
                 # Names of messages in traces
 
-                The digest of a run folds the name of each message that is delivered or sent, and pictures show it. The names stay when classes move, so that
+                The digest of a run folds the name of each message that is delivered or sent, and diagrams show it. The names stay when classes move, so that
                 digests stay. This page is generated (`-Dgolden.rewrite=true`); a name that changes here changes digests, and CHANGELOG says why.
                 A message without a name, such as Akka's own, goes by the name of its class.
 

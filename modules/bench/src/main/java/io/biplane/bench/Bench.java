@@ -86,8 +86,8 @@ public final class Bench {
         return "usage: biplane bench [part...]            figures; the parts are "
                 + String.join(", ", parts.keySet()) + "; all when none is named\n"
                 + "       biplane bench " + DETERMINISM
-                + " [options]  every scenario file with many "
-                + "seeds, twice, compared; takes hours, runs only when named; --help tells more";
+                + " [options]  every scenario file with many seeds, twice, compared; takes"
+                + " hours, runs only when named; see --help";
     }
 
     private static Map<String, Consumer<Figures>> parts() {

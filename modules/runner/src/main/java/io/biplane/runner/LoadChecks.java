@@ -73,12 +73,12 @@ public final class LoadChecks {
             return found;
         }
         if (check.demand() == Check.Demand.EITHER) {
-            String how = found.outcome() == Outcome.BROKEN ? "broken, as it may be: " : "holds: ";
+            String how = found.outcome() == Outcome.BROKEN ? "failed, as allowed: " : "passed: ";
             return new Finding(Outcome.HELD, how + found.detail(), found.atNanos());
         }
         return found.outcome() == Outcome.BROKEN
                 ? new Finding(
-                        Outcome.HELD, "broken, as expected: " + found.detail(), found.atNanos())
+                        Outcome.HELD, "failed, as expected: " + found.detail(), found.atNanos())
                 : new Finding(
                                 Outcome.BROKEN,
                                 CheckResult.NOT_BROKEN + ": " + found.detail(),

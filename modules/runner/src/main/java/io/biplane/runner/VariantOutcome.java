@@ -174,7 +174,7 @@ final class VariantOutcome {
         markCalms();
         List<String> notes = List.of(String.format(
                 Locale.ROOT,
-                "the run has stopped at %.3f s; what it expects is not judged",
+                "the run has stopped at %.3f s; its expectations are not checked",
                 cause.atNanos().orElseThrow() / 1e9));
         List<StepOutcome> begun = steps.stream()
                 .filter(step -> step.ending() != StepOutcome.Ending.NEVER_FIRED)

@@ -393,7 +393,7 @@ final class VerbExecutor {
         Progress progress = firing.progress();
         progress.began(firing.step().verb().name() + " (nobody has the role)", List.of());
         if (firing.step().isDrawn()) {
-            firing.missed(StepOutcome.Ending.NOBODY, "there was nobody to draw");
+            firing.missed(StepOutcome.Ending.NOBODY, "there was no node to choose");
         } else {
             String why = "no node had the role it names for 10 s";
             progress.missed(StepOutcome.Ending.NOBODY, why);

@@ -111,7 +111,7 @@ final class ClockLimitScenarioTest {
         CheckResult wanted = last(result.variants().get(0));
         assertThat(wanted.name()).isEqualTo("not linearizable(kv)");
         assertThat(wanted.outcome()).isEqualTo(Outcome.BROKEN);
-        assertThat(wanted.detail()).startsWith("holds, and was expected to be broken: ");
+        assertThat(wanted.detail()).startsWith("passed, but was expected to fail: ");
         CheckResult other = last(result.variants().get(1));
         assertThat(other.name()).isEqualTo("linearizable(kv)");
         assertThat(other.outcome()).isEqualTo(Outcome.HELD);

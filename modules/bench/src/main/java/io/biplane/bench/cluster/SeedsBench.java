@@ -57,7 +57,7 @@ public final class SeedsBench {
                 swept += sweep(scenario, seeds, folder);
             }
             int runs = SEEDS * ROUNDS;
-            figures.add(Figure.of("run --seeds, a seed", swept / runs, "CPU s")
+            figures.add(Figure.of("run --seeds, per seed", swept / runs, "CPU s")
                     .beside("the engine alone", alone / runs)
                     .ratioAtMost(RATIO_MAX));
         } catch (IOException unreadable) {

@@ -20,7 +20,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
     private static final int NAMED_MAX = 3;
 
     String table() {
-        StringBuilder text = new StringBuilder("# Planted bugs, and what found them\n\n");
+        StringBuilder text = new StringBuilder("# Mutants and the checks that detect them\n\n");
         text.append(ORIGIN).append(" Time is that of one processor.\n\n");
         text.append(summary()).append('\n');
         String area = "";
@@ -28,7 +28,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
             if (!bug.area().equals(area)) {
                 area = bug.area();
                 text.append("\n## ").append(area).append("\n\n");
-                text.append("| bug | what is planted | scenario | seeds | time | what caught it")
+                text.append("| mutant | change | scenario | seeds | time | what caught it")
                         .append(" | shrunk |\n|---|---|---|---|---|---|---|\n");
             }
             text.append(row(bug)).append('\n');
@@ -57,7 +57,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
         String caught = finding.isFound()
                 ? "`" + cell(finding.caught().worst()) + "`"
                 : "**nothing** (" + finding.reached() + " seeds met it): "
-                        + (bug.survives().isEmpty() ? "not judged yet" : bug.survives());
+                        + (bug.survives().isEmpty() ? "not classified yet" : bug.survives());
         String shrunk = finding.shrunk()
                 .map(small -> " [" + small.words() + "](" + STORIES + "#" + bug.name() + ")")
                 .orElse("");
@@ -144,7 +144,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
     }
 
     String stories() {
-        StringBuilder text = new StringBuilder("# Planted bugs, shrunk\n\n" + ORIGIN + "\n");
+        StringBuilder text = new StringBuilder("# Shrunk runs of the mutants\n\n" + ORIGIN + "\n");
         for (PlantedBug bug : catalogue) {
             findings.of(bug)
                     .flatMap(Finding::shrunk)

@@ -34,15 +34,17 @@ import java.util.concurrent.Executors;
         sortOptions = false,
         usageHelpAutoWidth = false,
         description = {
-            "Plant a bug in a copy of the sources, run seeds of a scenario until one breaks, and "
-                    + "tell what noticed; shrink that run; then the next bug.",
-            "A bug counts as found only if it did something in the seed that broke, and the seed "
-                    + "and the small file hold without it."
+            "Mutation testing: for each mutant, change a copy of the sources, run seeds"
+                    + " of a scenario until one fails, print the check that detected it, and shrink"
+                    + " that run.",
+            "A mutant counts as detected only if it was reached in the failing run, and"
+                    + " both that run and the shrunk file pass without it."
         },
         footer = {
             "",
-            "Exit codes: 0 every bug was found, or is known to survive; 1 some were not, or a seed breaks without any; 2 wrong "
-                    + "usage; 4 the list of bugs has a mistake, or a change does not fit the sources."
+            "Exit codes: 0 every mutant was detected or is known to survive; 1 some were"
+                    + " not detected, or a seed fails without a mutant; 2 usage error; 4 the list"
+                    + " of mutants has an error, or a change does not apply to the sources."
         })
 public final class MutantsCommand implements Callable<Integer> {
     /** A file that is wrong is so with each of its thousands of seeds. */
@@ -56,7 +58,7 @@ public final class MutantsCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "Bugs to plant, or areas; all when none is named.")
+            description = "Mutants or areas to run. Default: all.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -69,43 +71,45 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(
             names = "--with",
             paramLabel = "FILE",
-            description = "Scenario to run, from the checkout's folder, or 'storm': one Raft group"
-                    + " alone. Default: what each bug names, most of them a small cluster with a"
-                    + " fault every second.")
+            description = "Scenario to run, relative to the checkout, or 'storm' for a single Raft"
+                    + " group. Default: the one that each mutant names, usually a small cluster"
+                    + " with one fault per second.")
     private Optional<String> scenario = Optional.empty();
 
     @Option(
             names = "--budget",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "Processor time for each bug, with unit: 30m. Default: 60s.")
+            description = "Processor time per mutant, with a unit: 30m. Default: 60s.")
     private String budget;
 
     @Option(
             names = "--shrink-budget",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "Processor time for shrinking the run that found a bug. Default: 60s.")
+            description =
+                    "Processor time for shrinking the run that detected a mutant. Default: 60s.")
     private String shrinkBudget;
 
-    @Option(names = "--no-shrink", description = "Only look for the bugs.")
+    @Option(names = "--no-shrink", description = "Do not shrink the failing runs.")
     private boolean isNotShrinking;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Bugs looked for at the same time. Default: the machine's processors.")
+            description =
+                    "Number of mutants searched in parallel. Default: the number of processors.")
     private Optional<Integer> jobs = Optional.empty();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             description =
-                    "Folder for table.md, stories.md and their figures; what they say of other bugs stays."
-                            + " Default: store/mutants.")
+                    "Folder for table.md, stories.md and their data; entries of other mutants are"
+                            + " kept. Default: store/mutants.")
     private Optional<Path> folder = Optional.empty();
 
-    @Option(names = "--list", description = "Print the bugs' names and plant none.")
+    @Option(names = "--list", description = "Print the names of the mutants and exit.")
     private boolean isList;
 
     @Option(
@@ -194,7 +198,7 @@ public final class MutantsCommand implements Callable<Integer> {
         List<String> anyway = hunt.brokenAnyway();
         anyway.stream()
                 .limit(TOLD_SEEDS_MAX)
-                .forEach(seed -> out.println("broken without any planted bug: " + seed));
+                .forEach(seed -> out.println("failed without any mutant: " + seed));
         if (anyway.size() > TOLD_SEEDS_MAX) {
             out.println("and " + (anyway.size() - TOLD_SEEDS_MAX) + " more");
         }
@@ -243,7 +247,7 @@ public final class MutantsCommand implements Callable<Integer> {
                     .toList();
             if (named.isEmpty()) {
                 throw CommandFailure.usage(
-                        "there is no bug '" + name + "'; --list prints the names");
+                        "there is no mutant '" + name + "'; --list prints the names");
             }
             named.stream().filter(bug -> !wanted.contains(bug)).forEach(wanted::add);
         }

@@ -75,7 +75,7 @@ public final class Redefinition {
             }
         }
         if (!redefine(own)) {
-            throw new IllegalStateException("what was planted cannot be taken out: " + folder);
+            throw new IllegalStateException("the mutant cannot be removed: " + folder);
         }
     }
 

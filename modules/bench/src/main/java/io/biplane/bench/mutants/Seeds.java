@@ -127,7 +127,7 @@ final class Seeds {
         if (isPlantedNow && !Redefinition.plant(job.classes())) {
             out.println(UNFIT);
         } else {
-            out.println(job.bug().isEmpty() ? "nothing is planted" : "planted: " + job.bug());
+            out.println(job.bug().isEmpty() ? "no mutant" : "mutant: " + job.bug());
             if (job.kind() == Kind.SHRINK) {
                 shrink(job);
             } else {

@@ -94,7 +94,7 @@ class MutantsCommandTest {
         int code = run("raft-quorum-of-all", "--with=" + tight, "--seeds=1..2", "--out=" + folder);
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains("0 of 1 found")
-                .contains("broken without any planted bug: " + tight + " --seed 2 --swarm: ");
+                .contains("failed without any mutant: " + tight + " --seed 2 --swarm: ");
         assertThat(code).isEqualTo(1);
     }
 
@@ -130,7 +130,7 @@ class MutantsCommandTest {
     void when_somethingIsMistyped_then_theRemedyIsTold() {
         assertThat(run("raft-no-such-bug")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("there is no bug 'raft-no-such-bug'; --list prints the names");
+                .contains("there is no mutant 'raft-no-such-bug'; --list prints the names");
         assertThat(run("--seeds", "10..1")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("runs backwards; write 1..10");
         assertThat(run("--jobs", "0")).isEqualTo(2);

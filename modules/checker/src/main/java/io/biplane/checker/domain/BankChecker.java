@@ -76,7 +76,7 @@ public final class BankChecker {
             Optional<BigInteger> sum = sum(read, rows.get(), rules, report);
             if (rows.get().size() < accountCount && showsWhatItAsks(read, rows.get())) {
                 report.undecided(
-                        read.describe() + " asks for some accounts; linear-bank judges such reads");
+                        read.describe() + " asks for some accounts; linear-bank checks such reads");
             } else if (sum.isPresent()) {
                 judge(read, rows.get(), sum.get(), rules, expected, report);
             }

@@ -92,7 +92,7 @@ final class Report {
         if (broken > 0) {
             return Verdict.invalid(
                     checker,
-                    broken + (broken == 1 ? " fault" : " faults") + "; judged: " + judged + " "
+                    broken + (broken == 1 ? " fault" : " faults") + "; checked: " + judged + " "
                             + what,
                     anomalies,
                     facts);
@@ -101,7 +101,7 @@ final class Report {
             return Verdict.unknown(checker, undecided, facts);
         }
         return judged == 0
-                ? Verdict.unknown(checker, "there are no " + what + " to judge", facts)
+                ? Verdict.unknown(checker, "there are no " + what + " to check", facts)
                 : Verdict.valid(checker, judged + " " + what + remark, facts);
     }
 }

@@ -85,7 +85,7 @@ public final class AnomalyPicture {
     private List<String> words() {
         List<String> words = new ArrayList<>(anomaly.explanation().lines().toList());
         if (inConflict.size() < anomaly.operations().size()) {
-            words.add("drawn: " + inConflict.size() + " of "
+            words.add("shown: " + inConflict.size() + " of "
                     + anomaly.operations().size() + " operations");
         }
         List<Evidence.Placed> attempt = anomaly.evidence().attempt();

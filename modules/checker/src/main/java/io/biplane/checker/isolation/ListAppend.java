@@ -74,7 +74,7 @@ final class ListAppend implements Inference {
                 ListKey.Append append = new ListKey.Append(txn, next);
                 if (list.appends.put(step.value(), append) != null) {
                     findings.ambiguous(() -> "the workload appends " + step.value() + " to "
-                            + step.key() + " twice, so nobody can tell who wrote it");
+                            + step.key() + " twice, so its writer cannot be identified");
                 }
             }
         }
@@ -400,7 +400,7 @@ final class ListAppend implements Inference {
 
     @Override
     public String remedy() {
-        return "reads of these lists once the appends are over would tell";
+        return "reads of these lists after the last append would decide it";
     }
 
     private static void add(Graph.Builder graph, Optional<Txn> from, Optional<Txn> to, int kind) {

@@ -86,7 +86,7 @@ final class RwRegister implements Inference {
                 if (isKnown || step.value() instanceof Nil) {
                     findings.ambiguous(() -> "the workload writes " + step.value() + " to "
                             + step.key() + (isKnown ? " twice" : "")
-                            + ", so nobody can tell who wrote it");
+                            + ", so its writer cannot be identified");
                 }
             }
         }
@@ -267,7 +267,7 @@ final class RwRegister implements Inference {
                 .filter(guarantee -> !guarantees.contains(guarantee))
                 .map(Guarantee::flag)
                 .reduce((one, other) -> one + " or " + other)
-                .map(flags -> flags + " would tell, if the system guarantees that")
+                .map(flags -> flags + " would decide it, if the system guarantees that")
                 .orElse("");
     }
 

@@ -151,8 +151,8 @@ class OpenOrdersTest {
         assertThat(verdict.validity()).as(verdict.toString()).isEqualTo(Validity.UNKNOWN);
         assertThat(verdict.summary())
                 .isEqualTo("no anomaly found; 780 version orders of 1 keys are open (z);"
-                        + " --linearizable-keys or --sequential-keys would tell, if the system"
-                        + " guarantees that");
+                        + " --linearizable-keys or --sequential-keys would decide it, if the"
+                        + " system guarantees that");
         assertThat(verdict.facts())
                 .containsEntry("version_orders_open", 780L)
                 .containsEntry("keys_open", 1L)

@@ -82,7 +82,7 @@ class UnlistedStageTest {
 
         assertThat(words(result(3003)))
                 .containsSequence(
-                        "waits for an answer of n2",
+                        "waits for an answer from n2",
                         "waits in stage lock_table for txn-3.1.9",
                         "is evaluated in main.kv/r7",
                         "on the way back to n1");
@@ -113,7 +113,7 @@ class UnlistedStageTest {
         assertThat(words(result(2004)))
                 .containsSequence(
                         "waits in stage split for main.kv/r7",
-                        "waits for an answer of n2",
+                        "waits for an answer from n2",
                         "is evaluated in main.kv/r8");
     }
 

@@ -37,12 +37,12 @@ final class Banner {
         int nodes = request.cluster().nodes();
         StringBuilder text = new StringBuilder("#\n"
                 + "# Welcome to the Biplane demo: a simulated cluster of " + nodes
-                + (nodes == 1 ? " node" : " nodes") + ", no CockroachDB product.\n"
-                + "# Nothing is kept but the session, if you ask for it (\\record FILE)."
-                + " Time runs at x1 (\\time pause, \\time x10).\n");
+                + (nodes == 1 ? " node" : " nodes")
+                + ". It is not a CockroachDB product.\n# Nothing is saved unless you record the"
+                + " session (\\record FILE). Time runs at x1 (\\time pause, \\time x10).\n");
         if (ports.first() != request.access().sqlPort()) {
             text.append("# Port " + request.access().sqlPort()
-                    + " or one behind it is taken: SQL ports begin at " + ports.first() + ".\n");
+                    + " or one after it is in use: SQL ports begin at " + ports.first() + ".\n");
         }
         text.append("#\n");
         endpoints
@@ -57,8 +57,8 @@ final class Banner {
         }
         text.append("# System virtual cluster:\n");
         add(text, "system");
-        text.append("#\n# \\demo ls shows the nodes, \\fault kill n2 breaks one, \\? lists all"
-                + " commands, \\q ends.\n#\n");
+        text.append("#\n# \\demo ls shows the nodes, \\fault kill n2 kills one, \\? lists all"
+                + " commands, \\q quits.\n#\n");
         return text.toString();
     }
 

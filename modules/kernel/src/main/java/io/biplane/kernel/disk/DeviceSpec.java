@@ -25,7 +25,7 @@ public record DeviceSpec(
     public DeviceSpec {
         if (bytesPerSecond < 1 || operationsPerSecond < 1) {
             throw new IllegalArgumentException("a disk of " + bytesPerSecond + " bytes and "
-                    + operationsPerSecond + " operations a second moves nothing");
+                    + operationsPerSecond + " operations per second moves nothing");
         }
     }
 

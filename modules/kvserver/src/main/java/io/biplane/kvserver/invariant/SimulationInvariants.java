@@ -341,7 +341,7 @@ public final class SimulationInvariants implements ReplicaObserver {
             return;
         } else if (watch.lives.get(node) != watch.serverLife) {
             throw new InvariantViolation(node + " serves " + range + " under lease "
-                    + lease.sequence() + " of its former life");
+                    + lease.sequence() + " of its previous incarnation");
         }
         if (checkCount % SERVED_A_LOOK == 0) {
             checkAlone(range, watch, node, " serves ", lease.sequence());

@@ -8,7 +8,7 @@ public enum Canary {
     /** What checks of a load's history read. */
     HISTORY("an acknowledged write that no node has, in the clients' history"),
     /** What invariants are told by replicas. */
-    INVARIANT("an acknowledged write that no replica has, told to the invariants");
+    INVARIANT("an acknowledged write that no replica has, reported to the invariants");
 
     private final String words;
 

@@ -35,7 +35,7 @@ public record CheckResult(
         List<Integer> witnesses) {
 
     /** The signature of a check with {@code not} that holds. */
-    public static final String NOT_BROKEN = "holds, and was expected to be broken";
+    public static final String NOT_BROKEN = "passed, but was expected to fail";
 
     /** The signature of a checker of one's own that has come to no finding. */
     public static final String CHECKER_FAILED = "the checker itself has failed";

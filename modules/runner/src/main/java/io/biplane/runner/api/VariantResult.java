@@ -70,7 +70,7 @@ public record VariantResult(
                         checks,
                         List.of(),
                         findings.measures(),
-                        List.of("the run was ended before its time; its bounds are not judged"),
+                        List.of("the run was ended early; its bounds are not checked"),
                         findings.steps()),
                 course,
                 details);

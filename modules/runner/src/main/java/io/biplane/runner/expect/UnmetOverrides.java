@@ -48,7 +48,7 @@ public final class UnmetOverrides {
         Optional<Decision> misfit = decisions.misfit(override);
         if (misfit.isPresent()) {
             Decision draw = misfit.get();
-            return Optional.of("does not fit: draw " + draw.index() + " of " + draw.stream()
+            return Optional.of("does not fit: choice " + draw.index() + " of " + draw.stream()
                     + " is one of 0 to " + (draw.bound() - 1) + ", and has kept the seed's value");
         }
         long drawCount = streams.entrySet().stream()
@@ -66,14 +66,16 @@ public final class UnmetOverrides {
         }
         if (override.fromNanos().isPresent()) {
             return Optional.of(
-                    "was never taken: no such draw has come from that time on, or another item has given it its value");
+                    "was never used: no such random choice came after that time, or another item overrides it");
         }
         if (drawCount > override.first()) {
-            return Optional.of("was never taken: that draw had one value to choose from, or a"
-                    + " longer name has given it another");
+            return Optional.of(
+                    "was never used: that choice had only one possible value, or a longer name overrides it");
         }
-        return Optional.of("was never taken: " + override.streams()
-                + (drawCount == 0 ? " has not drawn" : " ends with draw " + (drawCount - 1)));
+        return Optional.of("was never used: " + override.streams()
+                + (drawCount == 0
+                        ? " made no random choice"
+                        : " ends with choice " + (drawCount - 1)));
     }
 
     /** All that an override may have: those of streams, and their first words. */

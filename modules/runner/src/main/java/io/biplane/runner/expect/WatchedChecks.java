@@ -61,7 +61,8 @@ public final class WatchedChecks {
                 ? new Finding(
                         Outcome.HELD,
                         "checked " + invariants.checkCount() + " times; left out " + times
-                                + ", as nothing is promised before its node ends itself" + first,
+                                + ", because nothing is guaranteed before its node shuts itself down"
+                                + first,
                         OptionalLong.empty())
                 : new Finding(Outcome.BROKEN, times + first, sinceZero.apply(found.atNanos()));
     }

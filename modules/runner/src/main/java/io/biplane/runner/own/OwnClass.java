@@ -151,7 +151,7 @@ public record OwnClass<T>(String name, Class<T> kind) {
             Throwable thrown = failed.getCause() == null ? failed : failed.getCause();
             throw new Unfit(
                     "class '" + name + "' cannot be made: its constructor threw " + told(thrown),
-                    "mend its constructor");
+                    "fix its constructor");
         }
     }
 

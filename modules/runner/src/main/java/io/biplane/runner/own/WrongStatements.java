@@ -56,7 +56,7 @@ public final class WrongStatements {
                         CheckResult.Kind.ALWAYS,
                         Outcome.BROKEN,
                         "'" + event.f() + "' is refused: " + event.error()
-                                + "; mend it, or say by unless(…) that this is an answer",
+                                + "; fix it, or declare with unless(…) that this is an answer",
                         OptionalLong.of(event.atNanos()),
                         Optional.empty(),
                         event.f(),

@@ -43,8 +43,9 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             Map<String, Integer> counts = swarm.faults();
             counts.forEach((verb, count) -> {
                 if (count < faults) {
-                    missed.add("faults: " + verb + " took effect " + count + " times, the floor is "
-                            + faults + (count == 0 ? ofMark(swarm) : ""));
+                    missed.add(
+                            "faults: " + verb + " took effect " + count + " times, the minimum is "
+                                    + faults + (count == 0 ? ofMark(swarm) : ""));
                 }
             });
             if (counts.isEmpty() && faults > 0) {
@@ -67,7 +68,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             mechanisms.forEach((mechanism, least) -> {
                 if (swarm.reached(mechanism) < least) {
                     missed.add(mechanism + ": was reached in " + swarm.reached(mechanism)
-                            + " runs, the floor is " + least);
+                            + " runs, the minimum is " + least);
                 }
             });
             return missed;
@@ -81,9 +82,9 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
                     .flatMap(scenario -> scenario.environment().fork().stream())
                     .filter(fork -> !fork.crossedBy().isEmpty())
                     .findFirst()
-                    .map(
-                            fork -> "faults: with seed " + fork.seed() + " of the mark no fault is"
-                                    + " repeated behind it; give a shorter 'every', or try another seed, as --from MARK:SEED")
+                    .map(fork -> "faults: with seed " + fork.seed()
+                            + " of the mark no fault is repeated after it; give a shorter 'every', or try"
+                            + " another seed, as --from MARK:SEED")
                     .orElse("faults: there is none to try, in the files or of those that --faults"
                             + " leaves; add one, or give --floor faults=0" + ofMark(swarm));
         }
@@ -119,8 +120,9 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
             }
             if (sometimes > 0) {
                 neverJudged(own)
-                        .forEach(bound -> missed.add("sometimes: there was nothing to judge "
-                                + bound + " with any seed of " + file.path()));
+                        .forEach(bound ->
+                                missed.add("sometimes: there was nothing with which to check "
+                                        + bound + " with any seed of " + file.path()));
             }
             return missed;
         }
@@ -136,7 +138,7 @@ public record Floors(int runs, Reached reached, long operations, int served, boo
         }
 
         private static String name(String expectation, String variant) {
-            return "'" + expectation + "' by" + (variant.isEmpty() ? "" : " in " + variant);
+            return "'" + expectation + "'" + (variant.isEmpty() ? "" : " in " + variant);
         }
 
         private static void addJudged(

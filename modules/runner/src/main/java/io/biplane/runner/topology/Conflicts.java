@@ -170,10 +170,10 @@ public final class Conflicts {
                                 ? "this does nothing to " + nodes
                                         + (met.size() == 1 ? ", which is down" : ", which are down")
                                         + since + until
-                                        + "; let it begin before that step or behind a start"
+                                        + "; let it begin before that step or after a start"
                                         + ELSEWHERE
                                 : "the disk of " + nodes + " has another fault" + since
-                                        + ": what this one does cannot be told apart; "
+                                        + ": the effects of the two cannot be distinguished; "
                                         + apart(earlier) + ELSEWHERE));
             }
         }

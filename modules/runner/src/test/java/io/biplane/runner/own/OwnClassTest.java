@@ -172,7 +172,7 @@ class OwnClassTest {
         assertThat(lost).matches("Counted\\(counter\\) BROKEN [0-9]+ instead of .*");
         assertThat(kept).matches("Counted\\(counter\\) HELD [0-9]+ acknowledged, .*");
         assertThat(run(OneByOne.class, "not "))
-                .startsWith("not Counted(counter) HELD broken, as expected: ");
+                .startsWith("not Counted(counter) HELD failed, as expected: ");
     }
 
     /**

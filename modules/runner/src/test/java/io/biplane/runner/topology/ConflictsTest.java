@@ -28,22 +28,47 @@ class ConflictsTest {
             delimiter = '|',
             value = {
                 // The first and the second step, and the note.
-                "'kill: n1, for: 5s' | 'partition: { between: [[n1], [others]] }'     | this does nothing to n1, which is down since step 'first' at 10s, until it is back; let it begin before that step or behind a start, or name another node",
-                "'kill: n1, for: 5s' | 'isolate: n1, for: 1s' | this does nothing to n1, which is down since step 'first' at 10s; let it begin before that step or behind a start, or name another node",
+                "'kill: n1, for: 5s' | 'partition: { between: [[n1], [others]] }'     |"
+                        + " this does nothing to n1, which is down since step 'first' at 10s,"
+                        + " until it is back; let it begin before that step or after a start, or"
+                        + " name another node",
+                "'kill: n1, for: 5s' | 'isolate: n1, for: 1s' | this does nothing to"
+                        + " n1, which is down since step 'first' at 10s; let it begin before that"
+                        + " step or after a start, or name another node",
                 "'kill: n1, for: 1s' | 'partition: { between: [[n1], [others]] }'     | ''",
                 "'kill: n1, for: 5s' | 'partition: { between: [[n1, n2], [others]] }' | ''",
                 "'stop: n1'          | 'isolate: n1'      | ''",
                 "'kill: n1'          | 'torn_tail: n1'      | ''",
-                "'kill: n1'          | 'slow_cpu: { node: [n1, n2], factor: 2 }'      | this does nothing to n1, which is down since step 'first' at 10s; let it begin before that step or behind a start, or name another node",
-                "'disk_stall: n1, for: 5s' | 'slow_disk: { node: n1, sync: 1s }'      | the disk of n1 has another fault since step 'first' at 10s: what this one does cannot be told apart; let it begin at 15s or later, or name another node",
-                "'disk_stall: n1' | 'sync_error: n1' | the disk of n1 has another fault since step 'first' at 10s: what this one does cannot be told apart; end that step sooner with a 'for', or name another node",
+                "'kill: n1'          | 'slow_cpu: { node: [n1, n2], factor: 2 }'      |"
+                        + " this does nothing to n1, which is down since step 'first' at 10s; let"
+                        + " it begin before that step or after a start, or name another node",
+                "'disk_stall: n1, for: 5s' | 'slow_disk: { node: n1, sync: 1s }'      |"
+                        + " the disk of n1 has another fault since step 'first' at 10s: the"
+                        + " effects of the two cannot be distinguished; let it begin at 15s or"
+                        + " later, or name another node",
+                "'disk_stall: n1' | 'sync_error: n1' | the disk of n1 has another fault"
+                        + " since step 'first' at 10s: the effects of the two cannot be"
+                        + " distinguished; end that step sooner with a 'for', or name another"
+                        + " node",
                 "'disk_stall: n1, for: 5s' | 'slow_disk: { node: n2, sync: 1s }'      | ''",
-                "'kill: zone(us-east-a), for: 5s' | 'slow_cpu: { node: n4, factor: 2 }'      | this does nothing to n4, which is down since step 'first' at 10s, until it is back; let it begin before that step or behind a start, or name another node",
-                "'kill: [n1, n4], for: 5s' | 'isolate: zone(us-east-a)'      | this does nothing to n1, n4, which are down since step 'first' at 10s, until they are back; let it begin before that step or behind a start, or name another node",
+                "'kill: zone(us-east-a), for: 5s' | 'slow_cpu: { node: n4, factor: 2 }'"
+                        + "      | this does nothing to n4, which is down since step 'first' at"
+                        + " 10s, until it is back; let it begin before that step or after a"
+                        + " start, or name another node",
+                "'kill: [n1, n4], for: 5s' | 'isolate: zone(us-east-a)'      | this"
+                        + " does nothing to n1, n4, which are down since step 'first' at 10s,"
+                        + " until they are back; let it begin before that step or after a start,"
+                        + " or name another node",
                 "'kill: n1, for: 5s' | 'isolate: zone(us-east-a)'      | ''",
-                "'disk_stall: n4, for: 5s' | 'disk_full: zone(us-east-a)'      | the disk of n4 has another fault since step 'first' at 10s: what this one does cannot be told apart; let it begin at 15s or later, or name another node",
+                "'disk_stall: n4, for: 5s' | 'disk_full: zone(us-east-a)'      | the"
+                        + " disk of n4 has another fault since step 'first' at 10s: the effects"
+                        + " of the two cannot be distinguished; let it begin at 15s or later, or"
+                        + " name another node",
                 "'disk_stall: n2, for: 5s' | 'disk_full: zone(us-east-a)'      | ''",
-                "'disk_full: all_nodes, for: 5s' | 'disk_stall: n2'      | the disk of n2 has another fault since step 'first' at 10s: what this one does cannot be told apart; let it begin at 15s or later, or name another node",
+                "'disk_full: all_nodes, for: 5s' | 'disk_stall: n2'      | the disk of"
+                        + " n2 has another fault since step 'first' at 10s: the effects of the"
+                        + " two cannot be distinguished; let it begin at 15s or later, or name"
+                        + " another node",
                 "'slow_cpu: { node: n1, factor: 2 }' | 'slow_disk: { node: n1, sync: 1s }' | ''",
                 "'isolate: n2, for: 5s' | 'slow_network: { from: n2, extra: 10ms }, for: 1s' | this does nothing: its links are cut since step 'first' at 10s; let it begin at 15s or later",
                 "'isolate: n2, for: 5s' | 'slow_network: { from: n2, extra: 10ms }, for: 3s' | this does nothing: its links are cut since step 'first' at 10s; let it begin at 15s or later",

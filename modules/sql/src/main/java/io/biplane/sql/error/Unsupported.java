@@ -37,7 +37,7 @@ public enum Unsupported {
     TABLE_ELEMENT("%s in CREATE TABLE", "Leave it out and check in the application."),
     DESCENDING_KEY(
             "DESC in a primary key", "Leave it out: keys are read in both directions alike."),
-    INTERVAL_FIELD("a field behind an interval", "Write the unit into the text: INTERVAL '1 day'."),
+    INTERVAL_FIELD("a field after an interval", "Write the unit into the text: INTERVAL '1 day'."),
     INDEX_WITH_ROWS(
             "%s on a table with rows", "Create the index with the table, or before its first row."),
     INDEX_IN_TRANSACTION(
@@ -47,7 +47,7 @@ public enum Unsupported {
             "ON CONFLICT DO UPDATE", "Use UPSERT to overwrite the row with the same primary key."),
     ISOLATION_LEVEL(
             "an isolation level other than SERIALIZABLE",
-            "Leave it out: SERIALIZABLE gives all that the others promise."),
+            "Leave it out: SERIALIZABLE gives all guarantees of the other levels."),
     EXPLAIN("EXPLAIN of this statement", "Only queries and changes of rows have plans."),
     EXECUTE_EXECUTE("EXECUTE of EXECUTE", "Prepare the inner statement itself.");
 

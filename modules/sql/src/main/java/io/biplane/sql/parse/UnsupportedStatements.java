@@ -31,7 +31,8 @@ final class UnsupportedStatements {
                     "Make a new table as it should be and copy the rows by INSERT ... SELECT.",
                     "alter table"),
             new Group(
-                    "Drop the index and create it anew, before the table has rows.", "alter index"),
+                    "Drop the index and create it again, before the table has rows.",
+                    "alter index"),
             new Group(
                     "There is one database, defaultdb, with one schema, public.",
                     "alter database",

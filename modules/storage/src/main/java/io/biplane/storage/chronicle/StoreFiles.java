@@ -144,7 +144,7 @@ final class StoreFiles {
             liveBytes = found.liveBytes();
             if (isLogDamaged && calls.usableBytes(directory) < 2 * liveBytes + SPARE_BYTES) {
                 throw new IOException(
-                        "the log of " + map() + " is damaged, and is made anew once the disk has "
+                        "the log of " + map() + " is damaged, and is recreated once the disk has "
                                 + (2 * liveBytes + SPARE_BYTES) + " bytes free");
             }
             log = EntryLog.append(calls, directory, name);

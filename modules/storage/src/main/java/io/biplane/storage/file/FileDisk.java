@@ -93,7 +93,7 @@ public final class FileDisk implements Disk, AutoCloseable {
         try {
             return Files.getFileStore(directory).getUsableSpace() >= bytes;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot tell the room left in " + directory, e);
+            throw new UncheckedIOException("cannot determine the free space in " + directory, e);
         }
     }
 

@@ -130,7 +130,7 @@ class ChronicleEntriesTest {
         RecordedCalls calls = RecordedCalls.from(directory);
         calls.leave(1 << 20);
         assertThatThrownBy(() -> ChronicleEntries.inFile(directory, "s", SMALL, "", calls))
-                .hasStackTraceContaining("is made anew once the disk has");
+                .hasStackTraceContaining("is recreated once the disk has");
 
         ChronicleEntries.inFile(directory, "s", SMALL).abandon();
 
