@@ -27,6 +27,7 @@
     <module>modules/kvserver</module>
     <module>modules/sql</module>
     <module>modules/sqlserver</module>
+    <module>modules/recovery</module>
     <module>modules/node</module>
     <module>modules/scenario</module>
     <module>modules/testbed</module>

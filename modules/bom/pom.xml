@@ -27,6 +27,7 @@
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-kvserver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-sql</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-sqlserver</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.biplane</groupId><artifactId>biplane-recovery</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-scenario</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-testbed</artifactId><version>${project.version}</version></dependency>

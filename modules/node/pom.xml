@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-sqlserver</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-recovery</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-kvserver</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

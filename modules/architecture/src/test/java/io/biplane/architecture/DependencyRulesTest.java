@@ -25,6 +25,7 @@ class DependencyRulesTest {
             "kv",
             "kvserver",
             "sqlserver",
+            "recovery",
             "node",
             "testbed",
             "explain",
@@ -79,7 +80,11 @@ class DependencyRulesTest {
     void the_data_plane_knows_no_server_of_ranges() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.biplane.kv..", "io.biplane.sql..", "io.biplane.sqlserver..")
+                .resideInAnyPackage(
+                        "io.biplane.kv..",
+                        "io.biplane.sql..",
+                        "io.biplane.sqlserver..",
+                        "io.biplane.recovery..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
