@@ -63,6 +63,7 @@ class BytesAndAddressesTest {
                                         .isEquivalentTo(SimulatedVolumes.class))))
                 .containsExactly(
                         "ChronicleEngine",
+                        "DiskFolder",
                         "DiskLogStore",
                         "DiskSnapshotVault",
                         "FakeDisk",

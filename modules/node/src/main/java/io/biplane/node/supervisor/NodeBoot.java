@@ -10,6 +10,7 @@ import io.biplane.kv.keys.Keyspace;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
+import io.biplane.node.files.FileService;
 import io.biplane.node.join.ClusterSeat;
 
 import java.util.Collections;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
  * @param binary version of the program
  * @param join addresses of the machines on which the other nodes lie now, as {@code --join}
  * @param isVirtualized whether the cluster was initialized with {@code --virtualized}
+ * @param files where backups are kept
  */
 public record NodeBoot(
         Origin origin,
@@ -33,7 +35,8 @@ public record NodeBoot(
         ClusterVersion binary,
         List<String> join,
         boolean isVirtualized,
-        Kv kv) {
+        Kv kv,
+        FileService.Places files) {
     public NodeBoot {
         join = List.copyOf(join);
     }

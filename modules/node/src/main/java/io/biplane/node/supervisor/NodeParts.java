@@ -22,6 +22,7 @@ import io.biplane.kvserver.node.KvNodeRefs;
 import io.biplane.kvserver.store.Store;
 import io.biplane.node.change.NodeChange;
 import io.biplane.node.change.VersionStored;
+import io.biplane.node.files.FileService;
 import io.biplane.node.health.HealthActor;
 import io.biplane.node.join.ClusterSeat;
 import io.biplane.node.join.JoinServer;
@@ -234,8 +235,11 @@ final class NodeParts {
     }
 
     private TenantServerSetup serverSetup(ActorRef<ControlPlaneCoordinator.Command> coordinator) {
+        ActorRef<FileService.Command> files = context.messageAdapter(
+                FileService.Command.class, SystemClusterSupervisor.ForFiles::new);
+        services.transport().bind(FileService.SERVICE, files);
         ActorRef<CoordinatorClient.Question> questions =
-                context.spawn(QuestionForwarder.create(coordinator), "questions");
+                context.spawn(QuestionForwarder.create(coordinator, files), "questions");
         return new TenantServerSetup(
                 clock.nodes(),
                 boot.binary(),
@@ -395,6 +399,16 @@ final class NodeParts {
                         PostgresPort.create(new PostgresPort.Setup(
                                 gateway, clock.nodes(), SqlCostModel.defaults(), services)),
                         PortProtocol.SERVICE))
+                .tell(message);
+    }
+
+    /** Starts the file service with the first message. */
+    void tellFiles(FileService.Command message) {
+        context.getChild(FileService.SERVICE)
+                .map(ActorRef::<FileService.Command>unsafeUpcast)
+                .orElseGet(() -> context.spawn(
+                        FileService.create(clock.nodes(), services, boot.files()),
+                        FileService.SERVICE))
                 .tell(message);
     }
 

@@ -22,6 +22,7 @@ import io.biplane.kvserver.liveness.NodeLiveness;
 import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.kvserver.store.Store;
 import io.biplane.node.change.NodeChange;
+import io.biplane.node.files.FileService;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.tenant.VirtualClusters;
@@ -56,6 +57,10 @@ public final class SystemClusterSupervisor {
     enum NodesChanged implements Command {
         INSTANCE
     }
+
+    /** A message for the file service. */
+    @TraceName("supervisor.for-files")
+    record ForFiles(FileService.Command message) implements Command {}
 
     /** News of the tenant servers. */
     @TraceName("supervisor.servers")
@@ -242,6 +247,7 @@ public final class SystemClusterSupervisor {
                 .onMessage(NodeCommand.Drain.class, this::onDrain)
                 .onMessage(NodeCommand.RunSql.class, this::onRunSql)
                 .onMessage(NodeCommand.ForPort.class, this::onForPort)
+                .onMessage(ForFiles.class, this::onForFiles)
                 .onMessage(NodeCommand.CrashTenant.class, this::onCrashTenant)
                 .onMessage(NodeCommand.SetMembership.class, this::onSetMembership)
                 .onMessage(NodeCommand.TransferLease.class, this::onTransferLease)
@@ -340,6 +346,11 @@ public final class SystemClusterSupervisor {
 
     private Behavior<Command> onForPort(NodeCommand.ForPort message) {
         parts.tellPort(message.message());
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onForFiles(ForFiles message) {
+        parts.tellFiles(message.message());
         return Behaviors.same();
     }
 

@@ -6,6 +6,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.files.FileReply;
 
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,7 +20,7 @@ public final class CoordinatorClient implements CoordinatorPort {
     private final TenantId tenant;
     private final ActorRef<Question> coordinator;
     private final ActorRef<Answer> answers;
-    private final TreeMap<Long, Promise<Optional<String>>> pending = new TreeMap<>();
+    private final TreeMap<Long, Promise<Answer>> pending = new TreeMap<>();
     private long lastId;
     private Consumer<Question> onAsk = question -> {};
 
@@ -36,9 +37,14 @@ public final class CoordinatorClient implements CoordinatorPort {
      * The answer.
      *
      * @param refusal why not; empty when done
+     * @param file present in the answer to an {@link AccessFile}
      */
     @TraceName("operator.answer")
-    public record Answer(long id, Optional<String> refusal) {}
+    public record Answer(long id, Optional<String> refusal, Optional<FileReply> file) {
+        public Answer(long id, Optional<String> refusal) {
+            this(id, refusal, Optional.empty());
+        }
+    }
 
     /** @param answers reference to the owning actor that brings answers to {@link #onAnswer} */
     public CoordinatorClient(
@@ -50,8 +56,17 @@ public final class CoordinatorClient implements CoordinatorPort {
 
     @Override
     public Promise<Optional<String>> ask(Request request) {
+        return send(request).map(Answer::refusal);
+    }
+
+    @Override
+    public Promise<FileReply> file(AccessFile access) {
+        return send(access).map(answer -> answer.file().orElseThrow());
+    }
+
+    private Promise<Answer> send(Request request) {
         long id = ++lastId;
-        Promise<Optional<String>> promise = Promise.pending();
+        Promise<Answer> promise = Promise.pending();
         pending.put(id, promise);
         Question question = new Question(id, tenant, request, answers);
         onAsk.accept(question);
@@ -71,8 +86,8 @@ public final class CoordinatorClient implements CoordinatorPort {
 
     /** Completes what waits for the answer. */
     public void onAnswer(Answer answer) {
-        Promise<Optional<String>> promise = pending.remove(answer.id());
+        Promise<Answer> promise = pending.remove(answer.id());
         Invariant.check(promise != null, () -> "question " + answer.id() + " answered twice");
-        promise.complete(answer.refusal());
+        promise.complete(answer);
     }
 }

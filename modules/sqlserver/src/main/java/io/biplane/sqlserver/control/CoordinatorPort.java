@@ -4,6 +4,8 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.files.FileReply;
+import io.biplane.sqlserver.files.FileRequest;
 
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +84,16 @@ public interface CoordinatorPort {
      * passed over if it does not answer while the asker reaches the system's rows.
      */
     record AwaitStopped(TenantId tenant) implements Request {}
+
+    /**
+     * A request for a file; sent with {@link #file}.
+     *
+     * @param node whose external I/O folder holds the file; empty for the object store
+     */
+    record AccessFile(Optional<NodeId> node, FileRequest request) implements Request {}
+
+    /** Always answered; a failure is a {@link FileReply.Failed}. */
+    Promise<FileReply> file(AccessFile access);
 
     /** Asks; the answer is a refusal's text, or empty. */
     Promise<Optional<String>> ask(Request request);

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * What all statements of this package share: transactions that are tried again, rows of
  * {@code system.tenants}.
  */
-final class Transactions {
+public final class Transactions {
     /**
      * Attempts before a conflict is reported. Our choice: most statements read a whole table, so of
      * those that begin together one commits in each round.
@@ -36,7 +36,7 @@ final class Transactions {
     private Transactions() {}
 
     /** Runs {@code body} in a transaction, commits it, and does so again after a conflict. */
-    static <T> Promise<T> run(KvConnection kv, Function<KvTransaction, Promise<T>> body) {
+    public static <T> Promise<T> run(KvConnection kv, Function<KvTransaction, Promise<T>> body) {
         return attempt(kv, body, 0);
     }
 
@@ -75,7 +75,7 @@ final class Transactions {
     }
 
     /** All pairs of a span. */
-    static Promise<List<ScanPage.Pair>> scan(
+    public static Promise<List<ScanPage.Pair>> scan(
             KvTransaction transaction, Span span, List<ScanPage.Pair> rows) {
         return transaction.scan(span, PAGE_ROWS, false).flatMap(page -> {
             rows.addAll(page.rows());

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.session;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.redact.UriCredentials;
 import io.biplane.kernel.host.NodeLog;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
@@ -86,7 +87,7 @@ final class StatementLog {
                 "{} client={} statement={} age_ms={} error={}",
                 event,
                 client,
-                text(statement),
+                UriCredentials.redact(text(statement)),
                 tookNanos / NANOS_PER_MILLI,
                 result.error().map(error -> error.code()).orElse(""));
     }

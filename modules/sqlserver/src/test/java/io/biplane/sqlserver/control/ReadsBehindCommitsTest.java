@@ -24,6 +24,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.SqlParser;
+import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
@@ -46,7 +47,7 @@ class ReadsBehindCommitsTest {
                     UserRecord.ROOT,
                     options -> new LastTransaction(),
                     new Ranges(TenantId.SYSTEM, batch -> Promise.pending(), null),
-                    request -> Promise.ready(Optional.empty()),
+                    new Coordinator(),
                     new Server(HostServices.of(sim.addHost("n1", HostSpec.defaults())
                             .boot(services -> Behaviors.empty())))),
             () -> Promise.ready(true));
@@ -185,6 +186,18 @@ class ReadsBehindCommitsTest {
 
         @Override
         public AddressBook nodes() {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    private static final class Coordinator implements CoordinatorPort {
+        @Override
+        public Promise<Optional<String>> ask(Request request) {
+            return Promise.ready(Optional.empty());
+        }
+
+        @Override
+        public Promise<FileReply> file(AccessFile access) {
             throw new UnsupportedOperationException();
         }
     }

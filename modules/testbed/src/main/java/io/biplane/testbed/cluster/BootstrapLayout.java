@@ -281,7 +281,8 @@ final class BootstrapLayout {
                                 KvCostModel.defaults(),
                                 cluster.plan().placement()),
                         cluster.invariants(),
-                        config.storage().loading()));
+                        config.storage().loading()),
+                cluster.files());
     }
 
     static Span tableSpan(ClusterConfig config, String virtualCluster, int table) {

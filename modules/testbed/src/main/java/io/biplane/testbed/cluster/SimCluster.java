@@ -25,6 +25,9 @@ import io.biplane.kvserver.liveness.Membership;
 import io.biplane.kvserver.liveness.StoreLiveness;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.node.change.NodeChange;
+import io.biplane.node.files.DiskFolder;
+import io.biplane.node.files.FileService;
+import io.biplane.node.files.ObjectStore;
 import io.biplane.node.supervisor.NodeBoot;
 import io.biplane.node.supervisor.SystemClusterSupervisor;
 import io.biplane.settings.zone.SpanConfig;
@@ -81,7 +84,11 @@ public final class SimCluster {
     /** Of those the machines on which no process was started yet. */
     private final TreeSet<String> spare = new TreeSet<>();
 
-    private SimCluster(Simulation sim, ClusterConfig config) {
+    private FileService.Places files;
+
+    private SimCluster(Simulation sim, ClusterConfig config, ObjectStore objectStore) {
+        this.files =
+                new FileService.Places(objectStore, services -> new DiskFolder(services.disk()));
         this.sim = sim;
         this.config = config;
         this.id = ClusterId.draw(
@@ -109,7 +116,11 @@ public final class SimCluster {
 
     /** Adds the machines to the simulation; nothing is booted. */
     public static SimCluster create(Simulation sim, ClusterConfig config) {
-        SimCluster cluster = new SimCluster(sim, config);
+        return create(sim, config, new ObjectStore());
+    }
+
+    static SimCluster create(Simulation sim, ClusterConfig config, ObjectStore objectStore) {
+        SimCluster cluster = new SimCluster(sim, config, objectStore);
         sim.trace().onStateChange(cluster.observer::onEvent);
         sim.trace().onStateChange(cluster::onDrained);
         cluster.shown.watch(sim.trace(), cluster::has);
@@ -262,6 +273,15 @@ public final class SimCluster {
 
     public ClusterConfig config() {
         return config;
+    }
+
+    /** The store behind {@code s3://}, which the clusters of a simulation share. */
+    public ObjectStore objectStore() {
+        return files.objectStore();
+    }
+
+    FileService.Places files() {
+        return files;
     }
 
     /** The ranges the cluster began with. */

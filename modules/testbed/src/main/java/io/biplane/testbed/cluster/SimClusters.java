@@ -4,6 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kvserver.bootstrap.RangeSeed;
+import io.biplane.node.files.ObjectStore;
 import io.biplane.testbed.invariant.ClusterIsolation;
 
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ public final class SimClusters {
      */
     public static SimClusters create(Simulation sim, List<ClusterConfig> configs) {
         SimClusters all = new SimClusters();
+        ObjectStore objectStore = new ObjectStore();
         for (ClusterConfig config : configs) {
             if (config.name().isEmpty() != (configs.size() == 1)
                     || all.clusters.containsKey(config.name())) {
@@ -41,7 +43,7 @@ public final class SimClusters {
                         "clusters need different names, and the only one has none: '"
                                 + config.name() + "'");
             }
-            all.clusters.put(config.name(), SimCluster.create(sim, config));
+            all.clusters.put(config.name(), SimCluster.create(sim, config, objectStore));
         }
         if (configs.size() > 1) {
             sim.network().onArrival(all.isolation::onArrival);

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.internal.AdaptMessage;
 import akka.pattern.StatusReply;
 
+import io.biplane.base.redact.UriCredentials;
 import io.biplane.kernel.trace.TraceNames;
 import io.biplane.testbed.detail.Message;
 
@@ -152,6 +153,7 @@ public final class MessageText {
                     "control-watch",
                     "control-coordinator",
                     "control-peer",
+                    "files",
                     "admin-statement",
                     "tenant-server",
                     "virtual-clusters" -> Message.Layer.NODES;
@@ -299,7 +301,7 @@ public final class MessageText {
     }
 
     private void word(String text) {
-        String flat = text.replace('\n', ' ');
+        String flat = UriCredentials.redact(text).replace('\n', ' ');
         line.append(flat.length() <= WORD_MAX ? flat : flat.substring(0, WORD_MAX - 1) + "…");
     }
 }

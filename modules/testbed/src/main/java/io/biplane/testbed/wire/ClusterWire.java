@@ -8,6 +8,7 @@ import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
 import io.biplane.kv.codec.KvWire;
 import io.biplane.kvserver.node.KvServerWire;
+import io.biplane.node.files.FileWire;
 import io.biplane.node.join.JoinWire;
 import io.biplane.node.supervisor.NodeWire;
 import io.biplane.sqlserver.wire.SqlWire;
@@ -31,6 +32,7 @@ public final class ClusterWire {
                     KvServerWire.CODECS,
                     NodeWire.CODECS,
                     JoinWire.CODECS,
+                    FileWire.CODECS,
                     SqlWire.CODECS,
                     CLIENTS)
             .flatMap(List::stream)

@@ -1,0 +1,28 @@
+package io.biplane.base.redact;
+
+import java.util.regex.Pattern;
+
+/** Redacts the credentials in storage URIs, including those of schemes that are not supported. */
+public final class UriCredentials {
+    /**
+     * A query parameter such as {@code AWS_SECRET_ACCESS_KEY}. Parts of names are matched, so that
+     * a misspelt name, which is an error, does not leak its value.
+     */
+    private static final Pattern PARAMETER = Pattern.compile(
+            "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD))\\w++=)[^&\\s'\"]+");
+
+    /** The password in {@code scheme://user:password@host}. */
+    private static final Pattern USER_INFO =
+            Pattern.compile("(://[^/:@\\s'\"]*+:)[^@?\\s'\"]++(?=@)");
+
+    private UriCredentials() {}
+
+    /** The text with {@code redacted} in place of each credential. */
+    public static String redact(String text) {
+        if (!text.contains("://")) {
+            return text;
+        }
+        String withoutPasswords = USER_INFO.matcher(text).replaceAll("$1redacted");
+        return PARAMETER.matcher(withoutPasswords).replaceAll("$1redacted");
+    }
+}
