@@ -62,6 +62,9 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("drain.phase", "drained is the end of them");
         WITHOUT_A_WORD.put("drain.remaining", "a count on the way, drained is its end");
         WITHOUT_A_WORD.put("fault.*", "what the timeline does is no coverage of it");
+        WITHOUT_A_WORD.put("job.checkpoint_refused", "job_adopted comes before it");
+        WITHOUT_A_WORD.put("job.started", "each job has one");
+        WITHOUT_A_WORD.put("job.status", "each job has one");
         WITHOUT_A_WORD.put("lb.backend", "of the clients' surroundings, not of the cluster");
         WITHOUT_A_WORD.put("node.booted", "each start has one; when: live(n3) waits for it");
         WITHOUT_A_WORD.put("node.disk_refused", "no scenario puts a disk into a wrong machine");

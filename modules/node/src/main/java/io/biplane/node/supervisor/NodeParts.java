@@ -51,6 +51,7 @@ import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.HeapEngine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -253,7 +254,8 @@ final class NodeParts {
                 questions,
                 new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
                 SqlCostModel.defaults(),
-                services);
+                services,
+                List.of());
     }
 
     /** A tenant server's way to the ranges: through the wall, in its own name only. */

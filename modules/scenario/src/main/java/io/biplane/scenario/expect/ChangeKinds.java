@@ -14,6 +14,7 @@ public final class ChangeKinds {
             clock.refused clock.unreliable clock.waiting cluster.refused connection.refused
             descriptor_lease.awaited descriptor_lease.ended disk.ended_process
             drain.done drain.phase drain.remaining flow.cut flow.refused flow.rerun
+            job.adopted job.checkpoint_refused job.started job.status
             kv.cache_miss kv.proxy kv.redirect kv.uncertain lb.backend lease.acquired
             lease.expired lease.transferred liveness.epoch_bumped liveness.heartbeat_failed
             liveness.support_kept node.booted

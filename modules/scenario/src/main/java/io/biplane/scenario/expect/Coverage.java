@@ -63,7 +63,8 @@ public record Coverage(
         FLOW_REFUSED("flow.refused", "a draining SQL server refused a flow"),
         FLOW_CUT("flow.cut", "a draining SQL server cancelled a flow that ran too long"),
         FLOW_RERUN("flow.rerun", "a distributed query ran again on its gateway alone"),
-        RANGE_SPLIT("range.split", "a range was split");
+        RANGE_SPLIT("range.split", "a range was split"),
+        JOB_ADOPTED("job.adopted", "a node took over a job whose coordinator was gone");
 
         private final String stateChange;
         private final String summary;

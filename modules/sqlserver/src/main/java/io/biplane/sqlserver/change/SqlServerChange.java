@@ -6,6 +6,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.sqlserver.drain.ServerDrain;
 
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -272,6 +273,63 @@ public sealed interface SqlServerChange extends StateChange {
                     virtualCluster,
                     "phase",
                     phase.name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** A node has claimed a job and begins an attempt to resume or revert it. */
+    record JobStarted(String virtualCluster, long job, String type, NodeId node)
+            implements SqlServerChange {
+        @Override
+        public String kind() {
+            return "job.started";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("scope", virtualCluster, "job", job, "type", type, "node", node);
+        }
+    }
+
+    /** A node has taken over a job from a SQL server that is gone. {@link JobStarted} follows. */
+    record JobAdopted(String virtualCluster, long job, String type, NodeId from)
+            implements SqlServerChange {
+        @Override
+        public String kind() {
+            return "job.adopted";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("scope", virtualCluster, "job", job, "type", type, "from", from);
+        }
+    }
+
+    /** A job has entered a status, as SHOW JOBS prints it. */
+    record JobStatusChanged(String virtualCluster, long job, String type, String status)
+            implements SqlServerChange {
+        @Override
+        public String kind() {
+            return "job.status";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf(
+                    "scope", virtualCluster, "job", job, "type", type, "status", status);
+        }
+    }
+
+    /** An attempt has tried to write the row of a job that a later attempt has claimed. */
+    record JobCheckpointRefused(String virtualCluster, long job, String type)
+            implements SqlServerChange {
+        @Override
+        public String kind() {
+            return "job.checkpoint_refused";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("scope", virtualCluster, "job", job, "type", type);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.sql.exec.KvConnection;
+import io.biplane.sqlserver.transaction.KvPort;
 
 /**
  * What a statement for the control plane is carried out with. One a session, made when it is
@@ -11,13 +12,27 @@ import io.biplane.sql.exec.KvConnection;
  * @param ranges lists and changes them
  * @param coordinator the session's own way to the node
  * @param server what the session's server knows
+ * @param timers complete on the actor that owns this context
  */
 public record ControlContext(
         String user,
         KvConnection kv,
         Ranges ranges,
         CoordinatorPort coordinator,
-        ServerView server) {
+        ServerView server,
+        Timers timers) {
     /** In whose name a server works by itself. Source: CockroachDB {@code username.NodeUser}. */
     public static final String NODE_USER = "node";
+
+    /** The context of the actor that owns these ports. */
+    public static ControlContext of(
+            String user, KvPort kv, CoordinatorPort coordinator, ServerView server, Timers timers) {
+        return new ControlContext(
+                user,
+                kv,
+                new Ranges(kv.tenant(), kv::send, server.nodes()),
+                coordinator,
+                server,
+                timers);
+    }
 }

@@ -42,6 +42,9 @@ public interface ServerView {
     /** The node's; rows of SQL servers expire by it. */
     HybridClock clock();
 
+    /** A number that no server of the virtual cluster has given before. */
+    long uniqueId();
+
     /** The users that a statement has left, by name; for what this server's sessions show. */
     void users(SortedMap<String, UserRecord> users);
 

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What all statements of this package share: transactions that are tried again, rows of
+ * What statements and jobs share: transactions that are tried again, rows of
  * {@code system.tenants}.
  */
 public final class Transactions {

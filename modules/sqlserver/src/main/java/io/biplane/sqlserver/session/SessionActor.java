@@ -34,7 +34,7 @@ import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.NodeControlPlane;
-import io.biplane.sqlserver.control.Ranges;
+import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowProtocol;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -50,6 +50,8 @@ import java.util.function.Function;
  */
 public final class SessionActor extends AbstractBehavior<SessionProtocol.Command> {
     private static final String SHUTDOWN = SqlState.ADMIN_SHUTDOWN.code();
+    private static final SqlError STATEMENT_OVER =
+            SqlError.of(SqlState.QUERY_CANCELED, "query execution canceled");
 
     private static final Setting<String> DISTSQL =
             Setting.word(SettingNames.DISTSQL, SettingScope.APPLICATION);
@@ -62,6 +64,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     private final FlowGateway flows;
     private final CoordinatorClient coordinator;
     private final SessionTurns turns;
+    private final Timers sleeps;
     private final SqlSession session;
     private final ProtocolSession protocol;
     private final StatementQueue queue = new StatementQueue();
@@ -118,12 +121,9 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                         CoordinatorClient.Answer.class, SessionProtocol.CoordinatorAnswered::new));
         coordinator.onAsk(question -> latest.ifPresent(
                 statement -> services().reached(SqlStage.COORDINATE, question, statement)));
-        ControlContext control = new ControlContext(
-                client.user(),
-                kv,
-                new Ranges(kv.tenant(), kv::send, setup.server().nodes()),
-                coordinator,
-                setup.server());
+        this.sleeps = Timers.of(timers, SessionProtocol.Wake::new);
+        ControlContext control =
+                ControlContext.of(client.user(), kv, coordinator, setup.server(), sleeps);
         this.turns = new SessionTurns(services(), setup.costs(), context.getSelf());
         NodeControlPlane plane =
                 new NodeControlPlane(control, () -> client.userCheck().apply(kv));
@@ -157,6 +157,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 .onMessage(SessionProtocol.KvAnswered.class, this::onKvAnswered)
                 .onMessage(SessionProtocol.CoordinatorAnswered.class, this::onCoordinatorAnswered)
                 .onMessage(SessionProtocol.Turn.class, this::onTurn)
+                .onMessage(SessionProtocol.Wake.class, this::onWake)
                 .onMessage(SessionProtocol.Located.class, this::onLocated)
                 .onMessage(SessionProtocol.FlowTold.class, this::onFlowTold)
                 .onMessageEquals(SessionProtocol.Cancel.INSTANCE, () -> onCancel(session::cancel))
@@ -223,6 +224,11 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         return proceed();
     }
 
+    private Behavior<SessionProtocol.Command> onWake(SessionProtocol.Wake wake) {
+        sleeps.onWake(wake.id());
+        return proceed();
+    }
+
     private Behavior<SessionProtocol.Command> onCancel(Runnable cancel) {
         cancel.run();
         return proceed();
@@ -286,6 +292,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         if (queue.isEnded()) {
             return;
         }
+        // A statement that was canceled stops waiting for its job.
+        sleeps.interrupt(STATEMENT_OVER);
         timeouts.onRest();
         log.onResult(statement, result);
         fatal = result.error().filter(error -> error.state() == SqlState.INVALID_AUTHORIZATION);

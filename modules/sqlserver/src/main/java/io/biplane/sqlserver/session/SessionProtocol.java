@@ -111,6 +111,10 @@ public final class SessionProtocol {
     @TraceName("session.turn")
     record Turn(long number) implements Command {}
 
+    /** A statement has slept long enough. */
+    @TraceName("session.wake")
+    record Wake(long id) implements Command {}
+
     /** The key-value layer answered. */
     @TraceName("session.kv-answered")
     record KvAnswered(BatchAnswer answer) implements Command {}

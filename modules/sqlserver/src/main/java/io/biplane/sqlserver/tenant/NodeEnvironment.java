@@ -10,26 +10,17 @@ import java.util.List;
 /** Time and numbers for SQL: the machine's own clock, and row ids made of time and node. */
 final class NodeEnvironment implements SessionEnvironment {
     private static final long NANOS_PER_MICRO = 1_000L;
-    /**
-     * Source: CockroachDB {@code unique_rowid()}: 10-microsecond ticks in the high 48 bits, node in
-     * the low 15.
-     */
-    private static final long NANOS_PER_TICK = 10_000L;
-
-    private static final int NODE_BITS = 15;
 
     private final TenantServerSetup setup;
     private final Users users;
     private final DescriptorLeases leases;
-    /**
-     * Time part of the last unique number; each is above the one before, whatever the clock does.
-     */
-    private long lastTick;
+    private final UniqueIds rowIds;
 
     NodeEnvironment(TenantServerSetup setup, Users users, DescriptorLeases leases) {
         this.setup = setup;
         this.users = users;
         this.leases = leases;
+        this.rowIds = new UniqueIds(setup);
     }
 
     @Override
@@ -61,7 +52,6 @@ final class NodeEnvironment implements SessionEnvironment {
 
     @Override
     public long uniqueRowId() {
-        lastTick = Math.max(lastTick + 1, setup.services().wallNanos() / NANOS_PER_TICK);
-        return lastTick << NODE_BITS | setup.node().value();
+        return rowIds.next();
     }
 }

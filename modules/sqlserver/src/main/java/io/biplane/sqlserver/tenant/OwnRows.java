@@ -18,7 +18,6 @@ import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.record.InstanceRecord;
-import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.zone.ZoneTable;
 
 import java.util.ArrayList;
@@ -43,14 +42,13 @@ record OwnRows(
         SortedMap<Key, Long> leasable,
         SortedMap<NodeId, InstanceRecord> instances,
         SortedMap<ZonePort.ZoneId, ZoneConfig> zones) {
-    private static final int ROWS_MAX = 10_000;
 
     /** Nothing read yet. */
     static final OwnRows NONE = new OwnRows(
             new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     /** The batch that reads them; all lie in one range. */
-    static List<KvRequest> requests(TenantId tenant) {
+    static List<KvRequest> requests(TenantId tenant, KvRequest instances) {
         Key prefix = KeyEncoding.tenantPrefix(tenant.value());
         return List.of(
                 ControlRows.settingsRequest(tenant),
@@ -59,11 +57,19 @@ record OwnRows(
                         CatalogKeys.markersAndDescriptors(prefix),
                         CatalogStore.TABLES_MAX + CatalogStore.DESCRIPTORS_MAX + 1,
                         false),
-                new KvRequest.Scan(SystemTables.sqlInstances(tenant), ROWS_MAX, false),
+                instances,
                 new KvRequest.Scan(ZoneTable.span(tenant), Integer.MAX_VALUE, false));
     }
 
-    static OwnRows read(TenantId tenant, List<KvResponse> responses) {
+    /** The response to the request for the instances. */
+    static KvResponse ofInstances(List<KvResponse> responses) {
+        return responses.get(2);
+    }
+
+    static OwnRows read(
+            TenantId tenant,
+            List<KvResponse> responses,
+            SortedMap<NodeId, InstanceRecord> instances) {
         Span descriptorSpan = CatalogKeys.descriptors(KeyEncoding.tenantPrefix(tenant.value()));
         TreeMap<Key, Long> descriptors = new TreeMap<>();
         List<Key> unleasable = new ArrayList<>();
@@ -76,11 +82,7 @@ record OwnRows(
         }
         TreeMap<Key, Long> leasable = new TreeMap<>(descriptors);
         unleasable.forEach(leasable::remove);
-        TreeMap<NodeId, InstanceRecord> instances = new TreeMap<>();
-        for (KvResponse.Row row : ControlRows.rows(responses.get(2))) {
-            instances.put(
-                    SystemTables.instanceOf(tenant, row.key()), InstanceRecord.decode(row.value()));
-        }
+
         return new OwnRows(
                 ControlRows.settings(tenant, responses.get(0)),
                 descriptors,

@@ -25,6 +25,7 @@ final class ServerState implements ServerView {
     private final TenantRecord record;
     private final Users users;
     private final LiveSettings live;
+    private final UniqueIds ids;
     private Known known;
     private Phase phase = Phase.STARTING;
 
@@ -53,6 +54,7 @@ final class ServerState implements ServerView {
             TenantServerProtocol.OverridesChanged overrides) {
         this.setup = setup;
         this.record = record;
+        this.ids = new UniqueIds(setup);
         this.users = new Users(record.id());
         this.known = Known.of(OwnRows.NONE, overrides);
         this.live = new LiveSettings(known.settings());
@@ -165,6 +167,11 @@ final class ServerState implements ServerView {
     @Override
     public HybridClock clock() {
         return setup.storage().clock();
+    }
+
+    @Override
+    public long uniqueId() {
+        return ids.next();
     }
 
     @Override

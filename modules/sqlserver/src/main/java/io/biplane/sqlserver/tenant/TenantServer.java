@@ -28,13 +28,15 @@ import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.Ranges;
+import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.control.ZoneReconciler;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowPeers;
 import io.biplane.sqlserver.flow.FlowRegistry;
 import io.biplane.sqlserver.flow.FlowServer;
+import io.biplane.sqlserver.job.JobRegistry;
+import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.sqlserver.session.SessionSetup;
@@ -75,6 +77,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final SqlInstance instance;
     private final LeaseManager leases;
     private final ZoneReconciler zones;
+    private final Timers sleeps;
+    private final InstancesPoll instances;
+    private final JobRegistry jobs;
     private final StatisticsFlush statistics;
     private final FlowRegistry registry;
     private final ActorRef<FlowServer.Command> flowServer;
@@ -142,12 +147,17 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 state,
                 setup.costs());
 
-        ControlContext own = new ControlContext(
-                ControlContext.NODE_USER,
-                kv,
-                new Ranges(kv.tenant(), kv::send, setup.nodes()),
-                coordinator,
-                state);
+        this.sleeps = Timers.of(timers, TenantServerProtocol.Wake::new);
+        ControlContext own =
+                ControlContext.of(ControlContext.NODE_USER, kv, coordinator, state, sleeps);
+        this.instances = new InstancesPoll(tenant.id());
+        this.jobs = new JobRegistry(
+                context,
+                own,
+                new JobRunner.Setup(ports, setup.coordinator(), state),
+                setup.jobTypes(),
+                context.messageAdapter(
+                        JobRunner.Stopped.class, TenantServerProtocol.JobStopped::new));
         this.instance = new SqlInstance(setup, own, kv);
         this.zones = new ZoneReconciler(own);
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
@@ -203,6 +213,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         TenantServerProtocol.CoordinatorAnswered.class, this::onCoordinatorAnswered)
                 .onMessage(TenantServerProtocol.SessionEnded.class, this::onSessionEnded)
                 .onMessage(TenantServerProtocol.Timer.class, this::onTimer)
+                .onMessage(TenantServerProtocol.Wake.class, this::onWake)
+                .onMessage(TenantServerProtocol.JobStopped.class, this::onJobStopped)
                 .onMessageEquals(TenantServerProtocol.News.FLOW_ENDED, this::advanceIfDraining)
                 .onMessageEquals(
                         TenantServerProtocol.News.INSTANCES_CHANGED, this::onInstancesChanged)
@@ -216,7 +228,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     private void readIf(boolean isDue) {
         if (isDue && !state.isLeaving()) {
-            List<KvRequest> requests = new ArrayList<>(OwnRows.requests(state.tenant()));
+            List<KvRequest> requests = new ArrayList<>(
+                    OwnRows.requests(state.tenant(), instances.request(kv.nowNanos())));
             int ownCount = requests.size();
             SessionUsers.Poll users = sessions.pollUsers();
             requests.addAll(users.requests());
@@ -231,7 +244,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     private void onRead(BatchReply reply) {
         if (reply instanceof BatchReply.Ok ok) {
-            OwnRows rows = OwnRows.read(state.tenant(), ok.responses());
+            InstancesPoll.Rows polled =
+                    instances.read(OwnRows.ofInstances(ok.responses()), kv.nowNanos());
+            OwnRows rows = OwnRows.read(state.tenant(), ok.responses(), polled.instances());
             List<TenantServerProtocol.Refresh> waiters = reads.onRead();
             if (mayOutdateCatalog(rows)) {
                 catalogCache.invalidate();
@@ -249,6 +264,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             onRowsRead(waiters);
             if (!state.isStarting() && !state.isLeaving()) {
                 zones.onPoll(rows.zones(), rows.descriptors());
+                // Other servers take a claim for dead if its node has no row.
+                if (leases.held().isPresent()) {
+                    jobs.onPoll(polled.due(), rows.instances(), drainer.isDraining());
+                }
             }
         } else {
             reads.onFailure();
@@ -362,6 +381,17 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         return this;
     }
 
+    private Behavior<TenantServerProtocol.Command> onWake(TenantServerProtocol.Wake wake) {
+        sleeps.onWake(wake.id());
+        return this;
+    }
+
+    private Behavior<TenantServerProtocol.Command> onJobStopped(
+            TenantServerProtocol.JobStopped job) {
+        jobs.onStopped(job.stopped());
+        return this;
+    }
+
     private Behavior<TenantServerProtocol.Command> onTimer(TenantServerProtocol.Timer timer) {
         switch (timer) {
             case REFRESH, RETRY -> readIf(reads.begin());
@@ -450,6 +480,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         timers.cancelAll();
         repeat(TenantServerProtocol.Timer.HEARTBEAT, HEARTBEAT_INTERVAL);
         state.leave();
+        jobs.close();
         flowServer.tell(FlowServer.Refuse.INSTANCE);
         setup.services()
                 .emit(new SqlServerChange.TenantStopped(

@@ -9,6 +9,7 @@ import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.drain.ServerDrain;
+import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.record.TenantRecord;
 
 /**
@@ -65,6 +66,12 @@ public final class TenantServerProtocol {
 
     @TraceName("tenant-server.operator-answered")
     record CoordinatorAnswered(CoordinatorClient.Answer answer) implements Command {}
+
+    @TraceName("tenant-server.wake")
+    record Wake(long id) implements Command {}
+
+    @TraceName("tenant-server.job-stopped")
+    record JobStopped(JobRunner.Stopped stopped) implements Command {}
 
     @TraceName("tenant-server.session-ended")
     record SessionEnded(long id) implements Command {}

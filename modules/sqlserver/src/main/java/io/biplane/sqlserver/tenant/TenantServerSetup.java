@@ -14,8 +14,10 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.cost.SqlCostModel;
+import io.biplane.sqlserver.job.JobType;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
@@ -29,6 +31,7 @@ import java.util.function.Predicate;
  * @param zoneDefaults what zones start from
  * @param costs CPU time of SQL work
  * @param services the machine
+ * @param jobTypes the kinds of job that the servers run
  */
 public record TenantServerSetup(
         AddressBook nodes,
@@ -37,7 +40,8 @@ public record TenantServerSetup(
         ActorRef<CoordinatorClient.Question> coordinator,
         ZoneDefaults zoneDefaults,
         SqlCostModel costs,
-        HostServices services) {
+        HostServices services,
+        List<JobType> jobTypes) {
     /** Where they run. */
     NodeId node() {
         return nodes.self();

@@ -49,7 +49,8 @@ class ReadsBehindCommitsTest {
                     new Ranges(TenantId.SYSTEM, batch -> Promise.pending(), null),
                     new Coordinator(),
                     new Server(HostServices.of(sim.addHost("n1", HostSpec.defaults())
-                            .boot(services -> Behaviors.empty())))),
+                            .boot(services -> Behaviors.empty()))),
+                    new Timers((id, delay) -> {})),
             () -> Promise.ready(true));
 
     private final List<Key> stored = new ArrayList<>();
@@ -169,6 +170,11 @@ class ReadsBehindCommitsTest {
         @Override
         public SettingsSnapshot settings() {
             return SettingsSnapshot.EMPTY;
+        }
+
+        @Override
+        public long uniqueId() {
+            return 1;
         }
 
         @Override

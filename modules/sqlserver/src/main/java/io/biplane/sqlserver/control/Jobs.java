@@ -1,0 +1,144 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.sqlserver.record.JobClaim;
+import io.biplane.sqlserver.record.JobProgress;
+import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.JobSpec;
+import io.biplane.sqlserver.record.JobStatus;
+import io.biplane.sqlserver.record.JobTable;
+import io.biplane.sqlserver.transaction.KvPort;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** Creates the jobs of a virtual cluster, and waits for them. Any of its servers may run them. */
+@NullMarked
+public final class Jobs {
+    /**
+     * A waiting statement reads the row again after this share of the time it has waited. Our
+     * choice: it overstates a job's duration by 3 % at most.
+     */
+    private static final long WAITED_PER_POLL = 32;
+
+    private static final long POLL_NANOS_MIN = 5_000_000L;
+    private static final long POLL_NANOS_MAX = 1_000_000_000L;
+
+    private final ControlContext context;
+    private final JobTable table;
+
+    public Jobs(ControlContext context) {
+        this.context = context;
+        this.table = new JobTable(context.server().tenant());
+    }
+
+    /** Whether an error says only that the cluster could not serve a request at the time. */
+    public static boolean isTransient(SqlError error) {
+        return error.isRetryable()
+                || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
+                || error.state() == SqlState.CONNECTION_EXCEPTION
+                || KvPort.isUnavailable(error);
+    }
+
+    public JobTable table() {
+        return table;
+    }
+
+    /** An id for a job or a schedule. */
+    public long newId() {
+        return context.server().uniqueId();
+    }
+
+    /** Buffers a new job of the context's user. It starts on this node, if that stays up. */
+    public void create(KvTransaction transaction, long id, JobSpec spec) {
+        long nowNanos = nowNanos();
+        JobClaim reserved = new JobClaim(Optional.of(context.server().nodes().self()), 0);
+        table.insert(
+                transaction,
+                new JobRecord(
+                        id,
+                        spec,
+                        context.user(),
+                        nowNanos,
+                        nowNanos,
+                        JobStatus.RUNNING,
+                        JobProgress.NONE,
+                        Optional.empty(),
+                        reserved,
+                        0,
+                        0));
+    }
+
+    /** Buffers a change of a job that {@code transaction} has read, and returns the new row. */
+    public JobRecord update(KvTransaction transaction, JobRecord before, JobRecord after) {
+        table.update(transaction, before, after, nowNanos());
+        return after;
+    }
+
+    /** Has the SQL servers look at the jobs before their next poll. Call it after the commit. */
+    public void notifyServers() {
+        context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE);
+    }
+
+    /** Records in the trace that a change of the job's status has been committed. */
+    public void emitStatus(JobRecord job) {
+        context.server()
+                .services()
+                .emit(new SqlServerChange.JobStatusChanged(
+                        context.server().name(),
+                        job.id(),
+                        job.spec().type(),
+                        job.status().word()));
+    }
+
+    /** The job once it has succeeded. Fails if it fails, is canceled or is paused. */
+    public Promise<JobRecord> await(long id) {
+        return awaitInactive(id).then(job -> {
+            if (job.status() == JobStatus.PAUSED) {
+                throw SqlError.of(
+                                SqlState.UNCATEGORIZED,
+                                "job " + id + " was paused before it completed")
+                        .hint("RESUME JOB " + id + " continues it.")
+                        .toException();
+            }
+            if (job.error().isPresent()) {
+                throw job.error().get().toException();
+            }
+        });
+    }
+
+    /** The job once it has finished or is paused. */
+    Promise<JobRecord> awaitInactive(long id) {
+        return poll(id, context.server().services().monotonicNanos());
+    }
+
+    private Promise<JobRecord> poll(long id, long sinceNanos) {
+        return Transactions.run(context.kv(), transaction -> table.get(transaction, id))
+                .map(Optional::of)
+                .recover(error -> isTransient(error)
+                        ? Promise.ready(Optional.empty())
+                        : Promise.failed(error))
+                .flatMap(job -> job.isPresent() && !job.get().status().isActive()
+                        ? Promise.ready(job.get())
+                        : context.timers()
+                                .sleep(pollDelay(sinceNanos))
+                                .flatMap(woken -> poll(id, sinceNanos)));
+    }
+
+    private Duration pollDelay(long sinceNanos) {
+        long waitedNanos = context.server().services().monotonicNanos() - sinceNanos;
+        return Duration.ofNanos(
+                Math.max(POLL_NANOS_MIN, Math.min(POLL_NANOS_MAX, waitedNanos / WAITED_PER_POLL)));
+    }
+
+    /** The wall time of the node's hybrid clock. */
+    public long nowNanos() {
+        return context.server().clock().peek().wallNanos();
+    }
+}

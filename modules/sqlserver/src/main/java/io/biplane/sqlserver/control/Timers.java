@@ -1,0 +1,54 @@
+package io.biplane.sqlserver.control;
+
+import akka.actor.typed.javadsl.TimerScheduler;
+
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.Promise;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
+
+/** One actor's timers, as promises. The actor passes each of their messages to {@link #onWake}. */
+@NullMarked
+public final class Timers {
+    private final BiConsumer<Long, Duration> start;
+    private final TreeMap<Long, Promise<Boolean>> sleeping = new TreeMap<>();
+    private long lastId;
+
+    /** @param start arranges a call of {@link #onWake} with an id after a delay */
+    Timers(BiConsumer<Long, Duration> start) {
+        this.start = start;
+    }
+
+    /** @param wake makes the actor's message for an id */
+    public static <M> Timers of(TimerScheduler<M> scheduler, LongFunction<M> wake) {
+        return new Timers((id, delay) -> scheduler.startSingleTimer(wake.apply(id), delay));
+    }
+
+    /** Completes on the actor after {@code delay}. */
+    public Promise<Boolean> sleep(Duration delay) {
+        Promise<Boolean> woken = Promise.pending();
+        sleeping.put(++lastId, woken);
+        start.accept(lastId, delay);
+        return woken;
+    }
+
+    public void onWake(long id) {
+        Promise<Boolean> woken = sleeping.remove(id);
+        if (woken != null) {
+            woken.complete(true);
+        }
+    }
+
+    /** Fails every pending {@link #sleep}. */
+    public void interrupt(SqlError reason) {
+        List<Promise<Boolean>> interrupted = List.copyOf(sleeping.values());
+        sleeping.clear();
+        interrupted.forEach(each -> each.fail(reason));
+    }
+}

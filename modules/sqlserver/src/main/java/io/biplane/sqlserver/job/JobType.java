@@ -1,0 +1,35 @@
+package io.biplane.sqlserver.job;
+
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.Promise;
+
+/**
+ * One kind of job. An instance serves all jobs of its kind on a node, and keeps no state. Source:
+ * CockroachDB {@code jobs.Resumer}.
+ */
+public interface JobType {
+    /** As {@code job_type} in SHOW JOBS. */
+    String name();
+
+    /**
+     * Starts the job, or continues it from its last checkpoint. It is called again after an
+     * adoption, RESUME JOB, a suspension or a transient error.
+     */
+    Promise<JobEnd> resume(JobContext job);
+
+    /**
+     * Cleans up after a cancellation or a permanent error, even if the job was never resumed. It is
+     * repeated until it succeeds.
+     */
+    Promise<Boolean> revert(JobContext job);
+
+    /**
+     * Whether to resume the job again after this error. Errors of an unavailable cluster are always
+     * transient.
+     *
+     * @param failures attempts in a row that had failed before, since the last checkpoint
+     */
+    default boolean isTransient(SqlError error, int failures) {
+        return false;
+    }
+}
