@@ -33,9 +33,9 @@ public record BatchRequest(
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("a batch needs a request");
         }
-        if (requests.size() > 1 && requests.stream().anyMatch(KvRequest::isAboutRange)) {
+        if (requests.size() > 1 && requests.stream().anyMatch(KvRequest::isAlone)) {
             throw new IllegalArgumentException(
-                    "a request about a range must be alone in its batch");
+                    "a paged request, or one about a range, must be alone in its batch");
         }
     }
 

@@ -5,6 +5,8 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 
+import java.util.List;
+
 /** One operation of a batch. */
 public sealed interface KvRequest {
     /** The newest value at the batch's read time. Answered by {@link KvResponse.Value}. */
@@ -75,6 +77,65 @@ public sealed interface KvRequest {
     /** Moves replicas and the lease to random nodes that suit the range's zone no worse. */
     record Scatter(Key key) implements Relocation {}
 
+    /**
+     * Works on a span of any size, one page at a time. It is the only request of its batch and goes
+     * to the range of its first key. The response names the key at which to resume.
+     */
+    sealed interface Paged extends KvRequest {}
+
+    /**
+     * The versions in a span above {@code after} and up to the batch's read time, which must be
+     * set. Answered by {@link KvResponse.Versions}.
+     *
+     * @param after zero for the live rows alone, without deletes, unless {@code allRevisions}
+     * @param allRevisions every version rather than the newest of each key
+     * @param maxBytes the page ends with the key that reaches this size
+     */
+    record Export(Span span, Timestamp after, boolean allRevisions, int maxBytes)
+            implements Paged {}
+
+    /**
+     * Writes versions in bulk. One that is there already is skipped; one that would replace or hide
+     * another fails the batch with {@link BatchReply.ConditionFailed}. Answered by
+     * {@link KvResponse.Progress}.
+     *
+     * @param versions at least one; keys ascending, and the newest version of a key first
+     * @param keepsTimestamps whether each is written at its own timestamp, which rewrites history.
+     *     Otherwise all are written at the batch's time, and a key may occur only once
+     */
+    record Ingest(List<KeyVersion> versions, boolean keepsTimestamps) implements Paged {
+        public Ingest {
+            versions = List.copyOf(versions);
+            if (versions.isEmpty()) {
+                throw new IllegalArgumentException("an ingest needs a version");
+            }
+            // Latches and authorization rely on the first and the last key.
+            for (int i = 1; i < versions.size(); i++) {
+                KeyVersion before = versions.get(i - 1);
+                KeyVersion next = versions.get(i);
+                int order = before.key().compareTo(next.key());
+                if (order > 0
+                        || order == 0 && !(keepsTimestamps && before.at().isAfter(next.at()))) {
+                    throw new IllegalArgumentException("version " + i + " is out of order");
+                }
+            }
+        }
+    }
+
+    /**
+     * Removes all versions in a span, so that reads of the past no longer see them. Answered by
+     * {@link KvResponse.Progress}, which resumes at the span's start if nothing was done.
+     *
+     * @param collectedUpTo nothing is done until the range's GC threshold has reached this time
+     * @param raisesThreshold whether reads of the range's past fail afterwards
+     */
+    record Clear(Span span, Timestamp collectedUpTo, boolean raisesThreshold) implements Paged {}
+
+    /** The keys that one range must hold to evaluate the request. */
+    default Span routedSpan() {
+        return this instanceof Paged ? Span.of(span().start()) : span();
+    }
+
     /** The keys the request touches. */
     default Span span() {
         return KvRequestSpans.of(this);
@@ -85,10 +146,16 @@ public sealed interface KvRequest {
         return this instanceof Get
                 || this instanceof Scan
                 || this instanceof Refresh
+                || this instanceof Export
                 || isAboutRange();
     }
 
-    /** Whether it concerns a range as a whole, and so must be alone in its batch. */
+    /** Whether it must be the only request of its batch. */
+    default boolean isAlone() {
+        return isAboutRange() || this instanceof Paged;
+    }
+
+    /** Whether it concerns a range as a whole. */
     default boolean isAboutRange() {
         return this instanceof Admin || this instanceof RangeStats;
     }

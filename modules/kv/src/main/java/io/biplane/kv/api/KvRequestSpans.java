@@ -3,6 +3,8 @@ package io.biplane.kv.api;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 
+import java.util.List;
+
 /** Which keys a request touches; a point request's span holds its key alone. */
 final class KvRequestSpans {
     private KvRequestSpans() {}
@@ -13,6 +15,18 @@ final class KvRequestSpans {
         }
         if (request instanceof KvRequest.Refresh refresh) {
             return refresh.span();
+        }
+        if (request instanceof KvRequest.Export export) {
+            return export.span();
+        }
+        if (request instanceof KvRequest.Clear clear) {
+            return clear.span();
+        }
+        if (request instanceof KvRequest.Ingest ingest) {
+            List<KeyVersion> versions = ingest.versions();
+            return new Span(
+                    versions.get(0).key(),
+                    versions.get(versions.size() - 1).key().next());
         }
         return Span.of(key(request));
     }

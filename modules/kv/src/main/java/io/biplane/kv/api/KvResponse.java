@@ -2,6 +2,7 @@ package io.biplane.kv.api;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Timestamp;
 
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,29 @@ public sealed interface KvResponse {
             long liveBytes,
             long totalBytes)
             implements KvResponse {}
+
+    /**
+     * Answer to an export.
+     *
+     * @param versions keys ascending, and the newest version of a key first
+     * @param resume where the next page begins; empty at the end of the span
+     * @param gcThreshold of the range: versions that were overwritten before it may be missing
+     * @param keysRead how many keys were examined, whether or not they had changed
+     */
+    record Versions(
+            List<KeyVersion> versions, Optional<Key> resume, Timestamp gcThreshold, int keysRead)
+            implements KvResponse {
+        public Versions {
+            versions = List.copyOf(versions);
+        }
+    }
+
+    /**
+     * Answer to a paged write.
+     *
+     * @param resume the first key that is still to be done; empty at the end of the span
+     */
+    record Progress(Optional<Key> resume) implements KvResponse {}
 
     /** One live key. */
     record Row(Key key, byte[] value) {}

@@ -32,6 +32,9 @@ public final class BatchCodec {
     private static final int RELOCATE_REPLICA = 11;
     private static final int RELOCATE_LEASE = 12;
     private static final int SCATTER = 13;
+    private static final int EXPORT = 14;
+    private static final int INGEST = 15;
+    private static final int CLEAR = 16;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -93,6 +96,15 @@ public final class BatchCodec {
             out.u8(RELOCATE_LEASE).varKey(move.key()).varint(move.to().value());
         } else if (request instanceof KvRequest.Scatter scatter) {
             out.u8(SCATTER).varKey(scatter.key());
+        } else if (request instanceof KvRequest.Export export) {
+            write(out.u8(EXPORT), export.span());
+            out.timestamp(export.after()).bool(export.allRevisions()).varint(export.maxBytes());
+        } else if (request instanceof KvRequest.Ingest ingest) {
+            VersionsCodec.write(out.u8(INGEST), ingest.versions());
+            out.bool(ingest.keepsTimestamps());
+        } else if (request instanceof KvRequest.Clear clear) {
+            write(out.u8(CLEAR), clear.span());
+            out.timestamp(clear.collectedUpTo()).bool(clear.raisesThreshold());
         } else {
             throw InvariantViolation.noCase(request);
         }
@@ -139,6 +151,10 @@ public final class BatchCodec {
             case RELOCATE_LEASE ->
                 new KvRequest.RelocateLease(in.varKey(), new NodeId(in.varint32()));
             case SCATTER -> new KvRequest.Scatter(in.varKey());
+            case EXPORT ->
+                new KvRequest.Export(readSpan(in), in.timestamp(), in.bool(), in.varint32());
+            case INGEST -> new KvRequest.Ingest(VersionsCodec.read(in), in.bool());
+            case CLEAR -> new KvRequest.Clear(readSpan(in), in.timestamp(), in.bool());
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no request of kind " + kind);
         };

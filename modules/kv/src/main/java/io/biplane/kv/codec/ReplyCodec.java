@@ -7,6 +7,7 @@ import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Key;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
@@ -36,6 +37,8 @@ public final class ReplyCodec {
     private static final int ROWS = 2;
     private static final int DONE = 3;
     private static final int RANGE_INFO = 4;
+    private static final int VERSIONS = 5;
+    private static final int PROGRESS = 6;
 
     /** Length and kind of a response. */
     private static final int RESPONSE_BYTES_MIN = 2;
@@ -101,8 +104,13 @@ public final class ReplyCodec {
             for (KvResponse.Row row : rows.rows()) {
                 out.varKey(row.key()).varBytes(row.value());
             }
-            out.bool(rows.resume().isPresent());
-            rows.resume().ifPresent(out::varKey);
+            writeResume(out, rows.resume());
+        } else if (response instanceof KvResponse.Versions page) {
+            VersionsCodec.write(out.u8(VERSIONS), page.versions());
+            writeResume(out, page.resume());
+            out.timestamp(page.gcThreshold()).varint(page.keysRead());
+        } else if (response instanceof KvResponse.Progress progress) {
+            writeResume(out.u8(PROGRESS), progress.resume());
         } else if (response instanceof KvResponse.Done) {
             out.u8(DONE);
         } else if (response instanceof KvResponse.RangeInfo info) {
@@ -116,6 +124,11 @@ public final class ReplyCodec {
         } else {
             throw InvariantViolation.noCase(response);
         }
+    }
+
+    private static void writeResume(ByteWriter out, Optional<Key> resume) {
+        out.bool(resume.isPresent());
+        resume.ifPresent(out::varKey);
     }
 
     private static void writeValue(ByteWriter out, Optional<byte[]> value) {
@@ -183,6 +196,10 @@ public final class ReplyCodec {
         return switch (kind) {
             case VALUE -> new KvResponse.Value(readValue(in));
             case ROWS -> readRows(in);
+            case VERSIONS ->
+                new KvResponse.Versions(
+                        VersionsCodec.read(in), readResume(in), in.timestamp(), in.varint32());
+            case PROGRESS -> new KvResponse.Progress(readResume(in));
             case DONE -> KvResponse.Done.INSTANCE;
             case RANGE_INFO ->
                 new KvResponse.RangeInfo(
@@ -204,7 +221,11 @@ public final class ReplyCodec {
         for (int i = 0; i < count; i++) {
             rows.add(new KvResponse.Row(in.varKey(), in.varBytes()));
         }
-        return new KvResponse.Rows(rows, in.bool() ? Optional.of(in.varKey()) : Optional.empty());
+        return new KvResponse.Rows(rows, readResume(in));
+    }
+
+    private static Optional<Key> readResume(ByteReader in) {
+        return in.bool() ? Optional.of(in.varKey()) : Optional.empty();
     }
 
     private static Optional<byte[]> readValue(ByteReader in) {

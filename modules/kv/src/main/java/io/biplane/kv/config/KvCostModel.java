@@ -52,9 +52,15 @@ public record KvCostModel(
         long nanos = 0;
         for (KvRequest request : batch.requests()) {
             nanos += request.isRead() ? readNanos : writeNanos;
+            if (request instanceof KvRequest.Ingest ingest) {
+                nanos += ingest.versions().size() * rowNanos;
+            }
         }
         if (reply instanceof BatchReply.Ok ok) {
             for (KvResponse response : ok.responses()) {
+                if (response instanceof KvResponse.Versions page) {
+                    nanos += Math.max(page.keysRead(), page.versions().size()) * rowNanos;
+                }
                 nanos += response instanceof KvResponse.Rows rows
                         ? rows.rows().size() * rowNanos
                         : 0;

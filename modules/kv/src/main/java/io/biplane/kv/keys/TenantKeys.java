@@ -86,4 +86,11 @@ public final class TenantKeys {
     public static Key index(TenantId tenant, long tableId, long indexId) {
         return OrderedNumbers.append(table(tenant, tableId), indexId);
     }
+
+    /** The virtual cluster that a key belongs to; the system's for a key that names none. */
+    public static TenantId owner(Key key) {
+        Key prefix = prefixOf(key);
+        long id = prefix.length() > 1 ? OrderedNumbers.valueAt(prefix.bytes(), 1) : 0;
+        return id > 0 ? new TenantId(id) : TenantId.SYSTEM;
+    }
 }

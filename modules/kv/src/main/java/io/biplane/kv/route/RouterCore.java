@@ -203,7 +203,7 @@ final class RouterCore {
 
     private static boolean holdsAll(RangeDescriptor range, BatchRequest batch) {
         for (KvRequest request : batch.requests()) {
-            if (!range.span().contains(request.span())) {
+            if (!range.span().contains(request.routedSpan())) {
                 return false;
             }
         }

@@ -187,7 +187,9 @@ public final class RangeMachine {
             if (operation instanceof WriteOperation.Put put
                             && !span.contains(put.version().key())
                     || operation instanceof WriteOperation.CollectGarbage garbage
-                            && !span.contains(garbage.span())) {
+                            && !span.contains(garbage.span())
+                    || operation instanceof WriteOperation.Clear clear
+                            && !span.contains(clear.span())) {
                 return false;
             }
         }

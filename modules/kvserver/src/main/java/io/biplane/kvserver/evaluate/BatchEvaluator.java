@@ -6,8 +6,10 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.storage.engine.Engine;
+import io.biplane.storage.engine.WriteBatch;
 
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +73,67 @@ public final class BatchEvaluator {
      */
     public Evaluation evaluate(BatchRequest batch, RangeDescriptor descriptor, Timestamp now) {
         for (KvRequest request : batch.requests()) {
-            if (!descriptor.span().contains(request.span())) {
+            if (!descriptor.span().contains(request.routedSpan())) {
                 return Evaluation.failed(new BatchReply.RangeKeyMismatch(List.of(descriptor)));
             }
         }
+        if (batch.requests().get(0) instanceof KvRequest.Paged paged) {
+            Pages page = new Pages(engine, paged, descriptor.span());
+            return paged instanceof KvRequest.Export export
+                    ? export(export, page, batch.readAt())
+                    : writePage(batch, page, now);
+        }
         return batch.writes() ? write(batch, now) : read(batch, now);
+    }
+
+    private Evaluation export(KvRequest.Export export, Pages page, Timestamp upTo) {
+        if (upTo.isZero()) {
+            return Evaluation.failed(new BatchReply.Rejected("an export needs a read time"));
+        }
+        Optional<BatchReply> collected =
+                garbage.refusal(export.after()).or(() -> garbage.refusal(upTo));
+        if (collected.isPresent()) {
+            return Evaluation.failed(collected.get());
+        }
+        cache.add(page.span(), upTo);
+        KvResponse versions = page.export(export, upTo, garbage.threshold());
+        return new Evaluation(new BatchReply.Ok(List.of(versions), upTo), Optional.empty(), upTo);
+    }
+
+    private Evaluation writePage(BatchRequest batch, Pages page, Timestamp now) {
+        Optional<BatchReply.Ok> first = records.find(batch.txn());
+        if (first.isPresent()) {
+            return new Evaluation(first.get(), Optional.empty(), first.get().at());
+        }
+        Timestamp at = now.max(cache.highest(page.span()).next()).max(page.newestTimestamp());
+        Optional<BatchReply> failure = refusal.apply(at);
+        if (failure.isPresent()) {
+            return Evaluation.failed(failure.get());
+        }
+        if (!batch.deadline().isAfter(at)) {
+            return Evaluation.failed(new BatchReply.DeadlineExceeded(at));
+        }
+        WriteBatch.Builder effect = WriteBatch.builder();
+        KvRequest request = batch.requests().get(0);
+        if (request instanceof KvRequest.Ingest ingest) {
+            failure = page.ingest(ingest, at, effect);
+        } else if (request instanceof KvRequest.Clear clear) {
+            if (clear.collectedUpTo().isAfter(garbage.threshold())) {
+                KvResponse notYet =
+                        new KvResponse.Progress(Optional.of(page.span().start()));
+                return new Evaluation(new BatchReply.Ok(List.of(notYet), at), Optional.empty(), at);
+            }
+            effect.clear(page.span());
+            if (clear.raisesThreshold()) {
+                effect.collectGarbage(page.span(), at);
+            }
+        }
+        if (failure.isPresent()) {
+            return Evaluation.failed(failure.get());
+        }
+        BatchReply.Ok reply = new BatchReply.Ok(List.of(page.done()), at);
+        records.note(batch.txn(), reply, effect);
+        return new Evaluation(reply, Optional.of(effect.build()), at);
     }
 
     private Evaluation read(BatchRequest batch, Timestamp now) {
@@ -83,7 +141,7 @@ public final class BatchEvaluator {
         Timestamp at = chosenHere ? now : batch.readAt();
         Timestamp uncertainTo = chosenHere ? now : batch.uncertainTo();
         Pass pass = new Pass(engine, at, uncertainTo, at);
-        Optional<BatchReply> failure = run(batch, pass, now);
+        Optional<BatchReply> failure = run(batch, pass);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
         }
@@ -108,7 +166,7 @@ public final class BatchEvaluator {
         Pass pass = readsAtWrite
                 ? new Pass(engine, writeAt, writeAt, Timestamp.MAX)
                 : new Pass(engine, batch.readAt(), batch.uncertainTo(), Timestamp.MAX);
-        Optional<BatchReply> failure = run(batch, pass, now);
+        Optional<BatchReply> failure = run(batch, pass);
         note(pass, readsAtWrite ? writeAt : batch.readAt(), writeAt);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
@@ -133,15 +191,15 @@ public final class BatchEvaluator {
         return at;
     }
 
-    private Optional<BatchReply> run(BatchRequest batch, Pass pass, Timestamp now) {
-        Optional<BatchReply> tooLate = garbage.refusal(batch.readAt(), now);
+    private Optional<BatchReply> run(BatchRequest batch, Pass pass) {
+        Optional<BatchReply> tooLate = garbage.refusal(batch.readAt());
         if (tooLate.isPresent()) {
             return tooLate;
         }
         for (KvRequest request : batch.requests()) {
             // The versions that would fail an old refresh may be gone.
             Optional<BatchReply> failure = request instanceof KvRequest.Refresh refresh
-                    ? garbage.refusal(refresh.since(), now).or(() -> pass.run(request))
+                    ? garbage.refusal(refresh.since()).or(() -> pass.run(request))
                     : pass.run(request);
             if (failure.isPresent()) {
                 return failure;

@@ -2,6 +2,8 @@ package io.biplane.kvserver.evaluate;
 
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KvRequest;
 
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -10,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Which old versions of a range's rows go, and who comes too late to read them. Owned by the
- * range's replica. State: when its leaseholder looked last.
+ * range's replica. State: when its leaseholder looked last, and what was protected then.
  *
  * <p>Source: CockroachDB's GC queue and threshold; docs/reference/operations.md §8.
  */
@@ -21,17 +23,23 @@ public final class GarbageCollection {
     /** Looks within a shorter time to live. Our choice. */
     private static final int LOOKS = 4;
 
-    /** The least time that versions are kept longer than they can be read. Our choice. */
+    /** The least time that versions are kept beyond their TTL. Our choice. */
     private static final long MARGIN_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
 
     private final Supplier<OptionalLong> ttlNanos;
     private final Supplier<Timestamp> threshold;
 
-    /** The next leaseholder's clock may be behind. Our choice: twice what clocks may differ. */
+    /**
+     * The clock of a reader, or of a protection's writer, may be behind. Our choice: twice what
+     * clocks may differ.
+     */
     private final long marginNanos;
 
     /** The last look, in virtual time since the beginning; 0 before the first. */
     private long lookedAtNanos;
+
+    /** The earliest protected timestamp at the last look; the maximum if there was none. */
+    private Timestamp protectedFrom = Timestamp.MAX;
 
     /**
      * @param ttlNanos what was overwritten longer ago goes; above 0. While it is empty, because the
@@ -50,36 +58,83 @@ public final class GarbageCollection {
     public boolean isDue(long nowNanos) {
         OptionalLong ttl = ttlNanos.get();
         return ttl.isPresent()
-                && nowNanos - Math.max(lookedAtNanos, ttl.getAsLong())
-                        >= Math.min(INTERVAL_NANOS_MAX, ttl.getAsLong() / LOOKS);
+                && nowNanos - Math.max(lookedAtNanos, ttl.getAsLong()) >= intervalNanos();
     }
 
     /**
-     * The leaseholder looks.
+     * Whether a batch has to wait for a look, because it needs history that is older than the TTL
+     * and neither collected nor known to be protected. An idle range does not look by itself.
+     */
+    public boolean mustLookFirst(BatchRequest batch, long nowNanos, Timestamp now) {
+        Timestamp needed = oldestNeeded(batch);
+        if (needed.equals(Timestamp.MAX)
+                || threshold().isAfter(needed)
+                || ttlNanos.get().isEmpty()
+                || !expiredBefore(now).isAfter(needed)) {
+            return false;
+        }
+        return protectedFrom.isAfter(needed) || nowNanos - lookedAtNanos >= intervalNanos();
+    }
+
+    /** The oldest time that a batch reads or waits to see collected; the maximum for none. */
+    private static Timestamp oldestNeeded(BatchRequest batch) {
+        if (ProtectionLookup.is(batch)) {
+            return Timestamp.MAX; // it may be the read of this range's own look
+        }
+        Timestamp oldest = older(Timestamp.MAX, batch.readAt());
+        for (KvRequest request : batch.requests()) {
+            if (request instanceof KvRequest.Refresh refresh) {
+                oldest = older(oldest, refresh.since());
+            } else if (request instanceof KvRequest.Export export) {
+                oldest = older(oldest, export.after());
+            } else if (request instanceof KvRequest.Clear clear) {
+                oldest = older(oldest, clear.collectedUpTo());
+            }
+        }
+        return oldest;
+    }
+
+    private static Timestamp older(Timestamp oldest, Timestamp orZero) {
+        return !orZero.isZero() && oldest.isAfter(orZero) ? orZero : oldest;
+    }
+
+    /** A look has failed. The next regular one follows after the usual interval. */
+    public void lookFailed(long nowNanos) {
+        lookedAtNanos = nowNanos;
+        protectedFrom = Timestamp.MAX;
+    }
+
+    /**
+     * The leaseholder has read the protected timestamps. A record that it has not seen commits
+     * after {@code readAt}, so it holds if its time is within the TTL of its commit.
      *
-     * @param now the node's clock
+     * @param earliestProtected {@link Timestamp#MAX} if nothing in the range is protected
      * @return what was overwritten up to this time is to go
      */
-    public Timestamp look(long nowNanos, Timestamp now) {
+    public Timestamp look(long nowNanos, Timestamp readAt, Timestamp earliestProtected) {
         lookedAtNanos = nowNanos;
+        protectedFrom = earliestProtected;
+        Timestamp expired = expiredBefore(readAt);
+        return expired.isAfter(earliestProtected) ? earliestProtected : expired;
+    }
+
+    private Timestamp expiredBefore(Timestamp now) {
         return now.plusNanos(-ttlNanos.get().orElseThrow() - marginNanos);
     }
 
-    /**
-     * Why a batch cannot be evaluated that reads, or has read, at {@code readAt}. The TTL alone
-     * would not do: it may have been raised since the last collection.
-     */
-    Optional<BatchReply> refusal(Timestamp readAt, Timestamp now) {
-        if (readAt.isZero()) {
-            return Optional.empty();
-        }
-        Timestamp oldest = threshold.get();
-        OptionalLong ttl = ttlNanos.get();
-        if (ttl.isPresent() && readAt.wallNanos() < now.wallNanos() - ttl.getAsLong()) {
-            oldest = oldest.max(now.plusNanos(-ttl.getAsLong()));
-        }
-        return oldest.isAfter(readAt)
-                ? Optional.of(new BatchReply.BeforeGcThreshold(readAt, oldest))
+    private long intervalNanos() {
+        return Math.min(INTERVAL_NANOS_MAX, ttlNanos.get().orElseThrow() / LOOKS);
+    }
+
+    /** Up to which the range's history has been collected. */
+    public Timestamp threshold() {
+        return threshold.get();
+    }
+
+    /** Why a batch cannot be evaluated that reads, or has read, at {@code readAt}. */
+    Optional<BatchReply> refusal(Timestamp readAt) {
+        return !readAt.isZero() && threshold().isAfter(readAt)
+                ? Optional.of(new BatchReply.BeforeGcThreshold(readAt, threshold()))
                 : Optional.empty();
     }
 }

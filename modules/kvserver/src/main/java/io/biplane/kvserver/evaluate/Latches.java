@@ -48,7 +48,14 @@ public final class Latches {
         for (KvRequest request : batch.requests()) {
             (request.isRead() ? reads : writes).add(request.span());
         }
-        return enter(reads, writes);
+        Entered entered = enter(reads, writes);
+        if (batch.requests().get(0) instanceof KvRequest.Export) {
+            // It waits for earlier writes, but later ones do not wait for it: the clock has passed
+            // its read time, so they lie above that.
+            Held held = queue.get(entered.ticket());
+            queue.put(entered.ticket(), new Held(List.of(), List.of(), held.waitsFor()));
+        }
+        return entered;
     }
 
     /** Enters somebody who reads and writes these spans. */

@@ -103,8 +103,10 @@ final class Pass {
                     : Optional.of(new BatchReply.ConditionFailed(put.key(), actual));
         }
         Invariant.check(
-                !(request instanceof KvRequest.Admin || request instanceof KvRequest.RangeStats),
-                "a request about the range is evaluated against its rows");
+                !(request instanceof KvRequest.Admin
+                        || request instanceof KvRequest.RangeStats
+                        || request instanceof KvRequest.Paged),
+                "a request that must be alone is evaluated with others");
         throw InvariantViolation.noCase(request.getClass());
     }
 

@@ -134,6 +134,9 @@ public final class ReplayRecords {
                 value.value().ifPresent(out::bytes);
             } else if (response instanceof KvResponse.Rows rows) {
                 writeRows(out.u8('r'), rows);
+            } else if (response instanceof KvResponse.Progress progress) {
+                out.u8(progress.resume().isPresent() ? 'p' : 'e');
+                progress.resume().ifPresent(out::key);
             } else {
                 throw new InvariantViolation("no stored form of " + response.getClass());
             }
@@ -168,6 +171,8 @@ public final class ReplayRecords {
                         case 'v' -> new KvResponse.Value(Optional.of(in.bytes()));
                         case 'n' -> new KvResponse.Value(Optional.empty());
                         case 'r' -> readRows(in);
+                        case 'p' -> new KvResponse.Progress(Optional.of(in.key()));
+                        case 'e' -> new KvResponse.Progress(Optional.empty());
                         default -> throw new InvariantViolation("a commit record of unknown form");
                     });
         }

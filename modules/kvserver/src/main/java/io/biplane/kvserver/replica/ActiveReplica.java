@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.host.Disk.SyncOutcome;
+import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.apply.AppliedEntry;
@@ -45,7 +46,8 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             RaftDriver.Later group,
             BiConsumer<Long, SyncOutcome> engineSynced,
             Runnable lookAgain,
-            LongConsumer read) {}
+            LongConsumer read,
+            ActorRef<BatchAnswer> protections) {}
 
     private final ReplicaContext context;
     private final RaftDriver group;
@@ -84,7 +86,8 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
                 context,
                 group,
                 (trigger, waiter) -> proposer.propose(WriteBatch.EMPTY, trigger, waiter));
-        this.requests = new Requests(context, group, leasing, splitter, this, later.read());
+        this.requests = new Requests(
+                context, group, leasing, splitter, this, later.read(), later.protections());
         this.lag = new ReplicationLag(group.core(), context.nowNanos());
         this.leaseMoves = new LeaseMoves(context, group, leasing, lag, this::proposeLease);
         this.changer = new MemberChanger(context, group, lag, new ChangeHost(), later.lookAgain());
@@ -152,6 +155,12 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
 
     void onRead(long ticket) {
         requests.onRead(ticket);
+    }
+
+    void onProtections(BatchAnswer answer) {
+        if (!hasLeft()) {
+            requests.onProtections(answer.reply());
+        }
     }
 
     void receive(Replica.Received received) {

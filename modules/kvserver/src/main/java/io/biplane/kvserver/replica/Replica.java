@@ -170,6 +170,10 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     @TraceName("replica.read-from-disk")
     private record ReadFromDisk(long ticket) implements Command {}
 
+    /** The protected timestamps that garbage collection has asked for. */
+    @TraceName("replica.protections-read")
+    private record ProtectionsRead(BatchAnswer answer) implements Command {}
+
     /** A property of Raft is broken. Raft knows no ranges: the r2 of its words is a replica. */
     public static final class GroupViolation extends InvariantViolation {
         private static final long serialVersionUID = 1L;
@@ -257,7 +261,8 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                         context.messageAdapter(SnapshotTransfers.Ended.class, SnapshotEnded::new)),
                 (index, outcome) -> self.tell(new EngineSynced(index, outcome)),
                 () -> self.tell(LookAgain.INSTANCE),
-                ticket -> self.tell(new ReadFromDisk(ticket)));
+                ticket -> self.tell(new ReadFromDisk(ticket)),
+                context.messageAdapter(BatchAnswer.class, ProtectionsRead::new));
         List<ActiveReplica> active = new ArrayList<>(1);
         watched(
                 identity.context().range(),
@@ -328,6 +333,8 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                 .onMessage(
                         SnapshotEnded.class, m -> after(() -> replica.onSnapshotEnded(m.ended())))
                 .onMessage(EngineSynced.class, this::onEngineSynced)
+                .onMessage(
+                        ProtectionsRead.class, m -> after(() -> replica.onProtections(m.answer())))
                 .onMessage(ReadFromDisk.class, m -> after(() -> replica.onRead(m.ticket())))
                 .onSignal(ChildFailed.class, Replica::onLogFailed)
                 .build();

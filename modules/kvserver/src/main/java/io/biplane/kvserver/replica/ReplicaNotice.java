@@ -1,8 +1,12 @@
 package io.biplane.kvserver.replica;
 
+import akka.actor.typed.ActorRef;
+
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.key.Span;
 import io.biplane.kernel.trace.TraceName;
+import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.RangeDescriptor;
 
 /** What a replica tells its store. */
@@ -86,4 +90,9 @@ public sealed interface ReplicaNotice {
     /** A lease or leadership transfer could not begin. */
     @TraceName("replica-notice.transfer-refused")
     record TransferRefused(RangeId range, NodeId to, String reason) implements ReplicaNotice {}
+
+    /** The leaseholder is about to collect garbage, and needs the range's protected timestamps. */
+    @TraceName("replica-notice.protections-wanted")
+    record ProtectionsWanted(RangeId range, Span span, ActorRef<BatchAnswer> replyTo)
+            implements ReplicaNotice {}
 }

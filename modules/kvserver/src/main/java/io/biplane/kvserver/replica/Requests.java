@@ -1,9 +1,10 @@
 package io.biplane.kvserver.replica;
 
+import akka.actor.typed.ActorRef;
+
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
-import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
@@ -19,7 +20,6 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.Behind;
-import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.change.Proposed;
 import io.biplane.kvserver.change.ReplicaStage;
@@ -78,6 +78,7 @@ final class Requests {
     private final RangeSplitter splitter;
     private final BatchEvaluator evaluator;
     private final GarbageCollection garbage;
+    private final Collector collector;
     private final Host host;
     /** Has {@link #onRead} called with a ticket in a turn of the replica. */
     private final LongConsumer read;
@@ -100,7 +101,8 @@ final class Requests {
             Leasing leasing,
             RangeSplitter splitter,
             Host host,
-            LongConsumer read) {
+            LongConsumer read,
+            ActorRef<BatchAnswer> protections) {
         this.splitter = splitter;
         this.context = context;
         this.group = group;
@@ -113,6 +115,7 @@ final class Requests {
                 this::gcTtlNanos,
                 () -> group.state().orElseThrow().gcThreshold(),
                 context.node().settings().config().maxOffsetNanos());
+        this.collector = new Collector(context, group, leasing, garbage, host, protections);
         this.evaluator = new BatchEvaluator(
                 context.engine(),
                 context.range(),
@@ -191,6 +194,10 @@ final class Requests {
             }
             if (adminMustWait(request.execute())) {
                 park(request);
+            } else if (garbage.mustLookFirst(
+                    request.execute().batch(), context.nowNanos(), clock().peek())) {
+                park(request);
+                collector.look();
             } else if (request.execute().batch().requests().get(0)
                     instanceof KvRequest.Relocation move) {
                 relocate(move, request.execute());
@@ -291,8 +298,8 @@ final class Requests {
             return;
         }
         for (KvRequest request : execute.batch().requests()) {
-            if (!state.descriptor().span().contains(request.span())) {
-                answer(execute, splitter.mismatch(request.span()));
+            if (!state.descriptor().span().contains(request.routedSpan())) {
+                answer(execute, splitter.mismatch(request.routedSpan()));
                 release(ticket);
                 return;
             }
@@ -470,15 +477,16 @@ final class Requests {
 
     /** Has all replicas drop the versions that no batch may read any more, if that is due. */
     void collectGarbage(long nowNanos) {
-        if (!leasing.holds() || !garbage.isDue(nowNanos) || !leasing.maySatisfy()) {
-            return;
+        if (leasing.holds() && garbage.isDue(nowNanos) && leasing.maySatisfy()) {
+            collector.look();
         }
-        Span span = group.state().orElseThrow().descriptor().span();
-        Timestamp threshold = garbage.look(nowNanos, clock().now());
-        host.propose(
-                WriteBatch.builder().collectGarbage(span, threshold).build(),
-                Proposals.Waiter.ofEffect(() -> context.services()
-                        .emit(new KvServerChange.GarbageCollected(context.range(), threshold))));
+    }
+
+    void onProtections(BatchReply reply) {
+        collector.onProtections(reply);
+        if (reply instanceof BatchReply.Ok) {
+            resume();
+        }
     }
 
     long deadlineNanos() {

@@ -17,8 +17,11 @@ import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
+import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.clock.ClockDoor;
+import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.evaluate.ProtectionLookup;
 import io.biplane.kvserver.lease.LeaseCore;
 import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.kvserver.replica.Replica;
@@ -351,6 +354,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
             splits.onSettled(available.range());
         } else if (notice instanceof ReplicaNotice.RangeIdWanted) {
             splits.allocateId(notice.range());
+        } else if (notice instanceof ReplicaNotice.ProtectionsWanted wanted) {
+            BatchRequest lookup = setup.systemBatch(ProtectionLookup.requests(wanted.span()));
+            setup.ports().client().tell(new KvClient.Send(lookup, 0, wanted.replyTo()));
         } else if (notice instanceof ReplicaNotice.SplitApplied split) {
             ActorRef<Command> self = getContext().getSelf();
             splits.onApplied(split, outcome -> self.tell(new SplitSynced(split, outcome)));

@@ -44,6 +44,10 @@ public final class TenantAuthorizer {
             if (isOwnSpanConfig(own, request)) {
                 continue;
             }
+            if (request instanceof KvRequest.Ingest ingest && ingest.keepsTimestamps()) {
+                // Versions in the past would be missed by an incremental backup.
+                return Optional.of("request [AddSSTable] at past timestamps not permitted");
+            }
             Span span = request.span();
             if (!own.contains(span) && !isOwnAddressing(tenant, request, span)) {
                 return Optional.of("requested key span "

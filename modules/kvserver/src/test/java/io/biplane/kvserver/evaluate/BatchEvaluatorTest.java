@@ -122,7 +122,7 @@ class BatchEvaluatorTest {
     @Test
     void when_a_commit_has_read_what_may_be_collected_then_it_writes_nothing() {
         Timestamp readAt = range.now();
-        range.pass(EvaluatorFixture.TTL_NANOS);
+        range.collect();
         Evaluation commit = range.evaluate(
                 range.batch(new KvRequest.Refresh(Span.of(key("a")), readAt), put("b", "mine")));
         assertThat(commit.reply()).isInstanceOf(BatchReply.BeforeGcThreshold.class);
@@ -134,7 +134,7 @@ class BatchEvaluatorTest {
         Timestamp readAt = range.now();
         BatchRequest batch = range.batch(readAt, readAt, put("a", "1"));
         Timestamp at = range.ok(batch).at();
-        range.pass(EvaluatorFixture.TTL_NANOS);
+        range.collect();
         assertThat(range.ok(batch).at()).isEqualTo(at);
     }
 

@@ -27,7 +27,7 @@ import java.util.StringJoiner;
 /** One range on a heap engine, whose effects are applied at once. */
 final class EvaluatorFixture {
     static final long KEEP_NANOS = 120_000_000_000L;
-    static final long TTL_NANOS = 14_400_000_000_000L;
+    private static final long TTL_NANOS = 14_400_000_000_000L;
     static final RangeDescriptor RANGE =
             new RangeDescriptor(new RangeId(1), new Span(key("0"), key("~")), 1, List.of(), 1);
 
@@ -36,11 +36,12 @@ final class EvaluatorFixture {
             engine,
             RANGE.id(),
             () -> KEEP_NANOS,
-            new GarbageCollection(() -> OptionalLong.of(TTL_NANOS), () -> Timestamp.ZERO, 0),
+            new GarbageCollection(() -> OptionalLong.of(TTL_NANOS), () -> this.threshold, 0),
             at -> java.util.Optional.empty());
     private long wallNanos = 1_000_000_000L;
     private final HybridClock clock = new HybridClock(() -> wallNanos, Long.MAX_VALUE);
     private long nextTxn = 1;
+    private Timestamp threshold = Timestamp.ZERO;
 
     static Key key(String text) {
         return Key.wrap(bytes(text));
@@ -56,6 +57,11 @@ final class EvaluatorFixture {
 
     void pass(long nanos) {
         wallNanos += nanos;
+    }
+
+    /** Raises the GC threshold to the present. */
+    void collect() {
+        threshold = now();
     }
 
     Engine engine() {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 class GarbageCollectionTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 500, 1_500, 5_000})
-    void what_is_gone_is_refused_by_a_clock_that_is_as_far_behind_as_it_may(long offsetMillis) {
+    void the_ttl_holds_for_a_clock_that_is_as_far_behind_as_it_may(long offsetMillis) {
         long offsetNanos = TimeUnit.MILLISECONDS.toNanos(offsetMillis);
         GarbageCollection garbage = new GarbageCollection(
                 () -> OptionalLong.of(TimeUnit.SECONDS.toNanos(2)),
@@ -21,8 +21,8 @@ class GarbageCollectionTest {
                 offsetNanos);
         Timestamp now = Timestamp.ZERO.plusNanos(TimeUnit.MINUTES.toNanos(1));
 
-        Timestamp gone = garbage.look(0, now).plusNanos(-1);
+        Timestamp gone = garbage.look(0, now, Timestamp.MAX);
 
-        assertThat(garbage.refusal(gone, now.plusNanos(-offsetNanos))).isPresent();
+        assertThat(gone).isLessThan(now.plusNanos(-offsetNanos - TimeUnit.SECONDS.toNanos(2)));
     }
 }

@@ -8,6 +8,7 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.keys.Keyspace;
@@ -85,13 +86,44 @@ class TenantAuthorizerTest {
         }
         // A new kind of request must be added to this test.
         for (Class<?> kind : KvRequest.class.getPermittedSubclasses()) {
-            assertThat(kind == KvRequest.Admin.class || kinds.contains(kind.getSimpleName()))
+            assertThat(kind.isSealed() || kinds.contains(kind.getSimpleName()))
                     .as(kind.getName())
                     .isTrue();
         }
         for (KvRequest request : requestsAt(inside)) {
             assertThat(TenantAuthorizer.refusal(batch(THREE, request), SERVED)).isEmpty();
         }
+    }
+
+    private static List<KvRequest> pagedRequestsOn(Key first, Key last) {
+        Span span = new Span(first, last.next());
+        return List.of(
+                new KvRequest.Export(span, Timestamp.ZERO, true, 1),
+                new KvRequest.Ingest(List.of(deleted(first), deleted(last)), false),
+                new KvRequest.Clear(span, Timestamp.ZERO, false));
+    }
+
+    private static KeyVersion deleted(Key key) {
+        return new KeyVersion(key, Timestamp.of(1), Optional.empty());
+    }
+
+    @Test
+    void a_paged_request_must_lie_in_the_tenant_and_leave_its_past_alone() {
+        Key inside = TenantKeys.table(THREE, 104);
+        assertThat(pagedRequestsOn(inside, inside.next()))
+                .allMatch(request ->
+                        TenantAuthorizer.refusal(batch(THREE, request), SERVED).isEmpty())
+                .<Class<?>>map(KvRequest::getClass)
+                .containsExactlyInAnyOrderElementsOf(
+                        recordsOf(KvRequest.Paged.class).toList());
+        for (KvRequest request : pagedRequestsOn(inside, TenantKeys.span(THREE).end())) {
+            assertThat(TenantAuthorizer.refusal(batch(THREE, request), SERVED).orElseThrow())
+                    .contains("not fully contained");
+        }
+        KvRequest past = new KvRequest.Ingest(List.of(deleted(inside)), true);
+        assertThat(TenantAuthorizer.refusal(batch(THREE, past), SERVED)).isPresent();
+        assertThat(TenantAuthorizer.refusal(batch(TenantId.SYSTEM, past), SERVED))
+                .isEmpty();
     }
 
     private static List<KvRequest> adminRequestsAt(Key key) {

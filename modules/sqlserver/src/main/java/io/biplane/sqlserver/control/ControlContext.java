@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.sql.exec.KvConnection;
+import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.transaction.KvPort;
 
 /**
@@ -10,6 +11,7 @@ import io.biplane.sqlserver.transaction.KvPort;
  * @param user in whose name: the session's, or {@link #NODE_USER}
  * @param kv the session's own way to the ranges
  * @param ranges lists and changes them
+ * @param bulk exports, ingests and clears spans
  * @param coordinator the session's own way to the node
  * @param server what the session's server knows
  * @param timers complete on the actor that owns this context
@@ -18,6 +20,7 @@ public record ControlContext(
         String user,
         KvConnection kv,
         Ranges ranges,
+        BulkKv bulk,
         CoordinatorPort coordinator,
         ServerView server,
         Timers timers) {
@@ -31,6 +34,7 @@ public record ControlContext(
                 user,
                 kv,
                 new Ranges(kv.tenant(), kv::send, server.nodes()),
+                new BulkKv(kv),
                 coordinator,
                 server,
                 timers);

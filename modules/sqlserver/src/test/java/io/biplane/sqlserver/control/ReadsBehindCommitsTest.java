@@ -24,6 +24,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.SqlParser;
+import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
@@ -47,6 +48,7 @@ class ReadsBehindCommitsTest {
                     UserRecord.ROOT,
                     options -> new LastTransaction(),
                     new Ranges(TenantId.SYSTEM, batch -> Promise.pending(), null),
+                    new BulkKv(null),
                     new Coordinator(),
                     new Server(HostServices.of(sim.addHost("n1", HostSpec.defaults())
                             .boot(services -> Behaviors.empty()))),

@@ -80,6 +80,15 @@ public interface Engine extends AutoCloseable {
      */
     void forEachVersion(Span span, VersionVisitor visitor);
 
+    /**
+     * The versions above {@code after} and at or below {@code upTo}, tombstones included.
+     *
+     * @param allRevisions all of them rather than the newest of each key
+     * @param limits the page ends after the key that reaches one; unchanged keys count as rows
+     */
+    Changes changes(
+            Span span, Timestamp after, Timestamp upTo, boolean allRevisions, ScanLimits limits);
+
     /** The local record of {@code key}. */
     Optional<byte[]> local(Key key);
 

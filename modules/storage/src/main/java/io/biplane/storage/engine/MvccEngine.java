@@ -142,6 +142,12 @@ final class MvccEngine implements Engine {
     }
 
     @Override
+    public Changes changes(
+            Span span, Timestamp after, Timestamp upTo, boolean allRevisions, ScanLimits limits) {
+        return reader.changes(span, after, upTo, allRevisions, limits);
+    }
+
+    @Override
     public Optional<byte[]> local(Key key) {
         return volume.local(key);
     }

@@ -69,6 +69,28 @@ final class MvccReader {
         }
     }
 
+    Changes changes(
+            Span span, Timestamp after, Timestamp upTo, boolean allRevisions, ScanLimits limits) {
+        List<Version> versions = new ArrayList<>();
+        long bytes = 0;
+        int keys = 0;
+        for (VersionChain chain : volume.chains(span).values()) {
+            if (keys >= limits.rowsMax() || bytes >= limits.bytesMax()) {
+                return new Changes(versions, Optional.of(chain.key()), keys);
+            }
+            keys++;
+            int newest = chain.indexAtOrBelow(upTo);
+            int oldest = allRevisions ? 0 : Math.max(0, newest);
+            for (int i = newest; i >= oldest && chain.slot(i).at().isAfter(after); i--) {
+                // Only here: a block's timestamp bounds let an LSM skip unchanged blocks.
+                volume.cache().read(chain.block());
+                versions.add(volume.store().load(chain.key(), chain.slot(i)));
+                bytes += chain.bytesOf(chain.slot(i));
+            }
+        }
+        return new Changes(versions, Optional.empty(), keys);
+    }
+
     List<LocalRecord> locals(Span span) {
         List<LocalRecord> records = new ArrayList<>();
         volume.locals(span).forEach((key, value) -> records.add(new LocalRecord(key, value)));

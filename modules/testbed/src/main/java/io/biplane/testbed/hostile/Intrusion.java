@@ -4,11 +4,13 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.testbed.invariant.TenantSpans;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Requests that somebody sends in the name of a virtual cluster.
@@ -49,7 +51,7 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
         for (Key key : wanted) {
             for (KvRequest request : everyKind(key)) {
                 all.add(foreign("a " + kind(request), request));
-                if (!request.isAboutRange()) {
+                if (!request.isAlone()) {
                     all.add(foreign(
                             "a " + kind(request) + " behind a get of its own",
                             new KvRequest.Get(own),
@@ -94,6 +96,10 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 new KvRequest.PutIfAbsent(key, VALUE),
                 new KvRequest.ConditionalPut(key, VALUE, VALUE),
                 new KvRequest.Refresh(Span.of(key), Timestamp.ZERO),
+                new KvRequest.Export(Span.of(key), Timestamp.ZERO, true, ROWS),
+                new KvRequest.Ingest(
+                        List.of(new KeyVersion(key, Timestamp.ZERO, Optional.of(VALUE))), false),
+                new KvRequest.Clear(Span.of(key), Timestamp.ZERO, false),
                 new KvRequest.RangeStats(key),
                 new KvRequest.Split(key, Timestamp.MAX),
                 new KvRequest.Unsplit(key));
@@ -114,6 +120,9 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
         all.add(foreign("a Scan " + where, new KvRequest.Scan(span, ROWS, false)));
         all.add(foreign("a Scan in reverse " + where, new KvRequest.Scan(span, ROWS, true)));
         all.add(foreign("a Refresh " + where, new KvRequest.Refresh(span, Timestamp.ZERO)));
+        all.add(foreign(
+                "an Export " + where, new KvRequest.Export(span, Timestamp.ZERO, true, ROWS)));
+        all.add(foreign("a Clear " + where, new KvRequest.Clear(span, Timestamp.ZERO, false)));
     }
 
     /** The key behind the own keyspace, and spans that go one key or one neighbour further. */

@@ -1,0 +1,203 @@
+package io.biplane.sqlserver.bulk;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.Invariant;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KeyVersion;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.keys.KeyPrinter;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.transaction.KvPort;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Exports, ingests and clears spans of any number of ranges, a page at a time. The system cluster
+ * may name any span, and a virtual cluster only its own.
+ */
+public final class BulkKv {
+    /** A page that keeps a replica busy for about a millisecond. Our choice. */
+    public static final int PAGE_BYTES = 128 * 1024;
+
+    /** Our choice. The KV client has retried for its whole patience before each one fails. */
+    private static final int ATTEMPTS_MAX = 3;
+
+    /**
+     * The versions above {@code after} and at or below {@code upTo}, deletes included. Both bounds
+     * must be at or above the GC threshold, unless {@code after} is zero.
+     *
+     * @param allRevisions all of them rather than the newest of each key
+     */
+    public record Window(Timestamp after, Timestamp upTo, boolean allRevisions) {
+        /** The rows that a read at that time sees, without deletes. */
+        public static Window at(Timestamp time) {
+            return new Window(Timestamp.ZERO, time, false);
+        }
+    }
+
+    /**
+     * A part of an export, from one range.
+     *
+     * @param versions keys ascending, and the newest version of a key first; may be empty
+     * @param covered the keys for which the page is complete
+     * @param resume the rest of the span
+     * @param gcThreshold versions that were overwritten before it may be missing
+     */
+    public record Page(
+            List<KeyVersion> versions,
+            Span covered,
+            Optional<Span> resume,
+            Timestamp gcThreshold) {}
+
+    private final KvPort kv;
+
+    public BulkKv(KvPort kv) {
+        this.kv = kv;
+    }
+
+    /** Whether an operation failed because a range did not answer, so that it may be repeated. */
+    public static boolean isTransient(SqlError error) {
+        return KvPort.isUnavailable(error)
+                || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN;
+    }
+
+    /** The first page of a span. No write can appear in it at or below the window's end later. */
+    public Promise<Page> exportPage(Span span, Window window, int maxBytes) {
+        KvRequest export =
+                new KvRequest.Export(span, window.after(), window.allRevisions(), maxBytes);
+        return send(export, window.upTo(), 1).map(response -> {
+            KvResponse.Versions page = (KvResponse.Versions) response;
+            return new Page(
+                    page.versions(),
+                    new Span(span.start(), page.resume().orElse(span.end())),
+                    page.resume().map(key -> new Span(key, span.end())),
+                    page.gcThreshold());
+        });
+    }
+
+    /** Passes all pages of a span to {@code consumer} in order, and waits for it after each. */
+    public Promise<?> export(Span span, Window window, Function<Page, Promise<?>> consumer) {
+        return exportFrom(span, window, consumer);
+    }
+
+    private Promise<Boolean> exportFrom(
+            Span span, Window window, Function<Page, Promise<?>> consumer) {
+        return exportPage(span, window, PAGE_BYTES)
+                .flatMap(page -> consumer.apply(page).map(consumed -> page.resume()))
+                .flatMap(rest -> rest.isPresent()
+                        ? exportFrom(rest.get(), window, consumer)
+                        : Promise.ready(true));
+    }
+
+    public Promise<Long> fingerprint(Span span, Window window, Fingerprint.Mode mode) {
+        Fingerprint fingerprint = new Fingerprint(mode);
+        return export(span, window, page -> {
+                    page.versions().forEach(fingerprint::add);
+                    return Promise.ready(true);
+                })
+                .map(done -> fingerprint.value());
+    }
+
+    /**
+     * Writes new keys at the present time, so that a later incremental backup includes them. A key
+     * that has the same value is skipped; one with any other version fails with 23505.
+     *
+     * @param versions keys strictly ascending; their timestamps are ignored
+     */
+    public Promise<?> ingest(List<KeyVersion> versions) {
+        return ingestFrom(versions, 0, false);
+    }
+
+    /**
+     * Writes versions at their own timestamps, which only the system cluster may do. Another value
+     * at the same key and timestamp fails with 23505.
+     *
+     * @param versions in the order of an export
+     */
+    public Promise<?> ingestHistory(List<KeyVersion> versions) {
+        return ingestFrom(versions, 0, true);
+    }
+
+    private Promise<Boolean> ingestFrom(List<KeyVersion> all, int from, boolean keepsTimestamps) {
+        if (from == all.size()) {
+            return Promise.ready(true);
+        }
+        int to = from;
+        for (long bytes = 0; to < all.size() && bytes < PAGE_BYTES; to++) {
+            bytes += all.get(to).bytes();
+        }
+        List<KeyVersion> page = all.subList(from, to);
+        return write(new KvRequest.Ingest(page, keepsTimestamps)).flatMap(resume -> {
+            int done = resume.isEmpty()
+                    ? page.size()
+                    : (int) page.stream()
+                            .takeWhile(version -> version.key().compareTo(resume.get()) < 0)
+                            .count();
+            return ingestFrom(all, from + done, keepsTimestamps);
+        });
+    }
+
+    /** Removes a span with its history at once. For data that no reader has seen. */
+    public Promise<?> clear(Span span) {
+        return clearFrom(span, Timestamp.ZERO, false);
+    }
+
+    /**
+     * Removes dropped data from the ranges whose GC threshold has reached {@code droppedAt}. It
+     * therefore honours the TTL and protected timestamps, and no read of the past misses a row.
+     *
+     * @return false if a range has not got there yet
+     */
+    public Promise<Boolean> clearIfCollected(Span span, Timestamp droppedAt) {
+        return clearFrom(span, droppedAt, false);
+    }
+
+    /** Removes a virtual cluster's data at once, even if protected. Reads of its past then fail. */
+    public Promise<?> clearTenant(TenantId tenant) {
+        Invariant.check(!tenant.isSystem(), "the system cluster is to be cleared");
+        return clearFrom(TenantKeys.span(tenant), Timestamp.ZERO, true);
+    }
+
+    private Promise<Boolean> clearFrom(
+            Span span, Timestamp collectedUpTo, boolean raisesThreshold) {
+        return write(new KvRequest.Clear(span, collectedUpTo, raisesThreshold))
+                .flatMap(resume -> resume.isEmpty() || resume.get().equals(span.start())
+                        ? Promise.ready(resume.isEmpty())
+                        : clearFrom(
+                                new Span(resume.get(), span.end()),
+                                collectedUpTo,
+                                raisesThreshold));
+    }
+
+    private Promise<Optional<Key>> write(KvRequest request) {
+        return send(request, Timestamp.ZERO, 1)
+                .map(response -> ((KvResponse.Progress) response).resume());
+    }
+
+    private Promise<KvResponse> send(KvRequest request, Timestamp readAt, int attempt) {
+        return kv.send(List.of(request), readAt, readAt).flatMap(reply -> {
+            if (reply instanceof BatchReply.Ok ok) {
+                return Promise.ready(ok.responses().get(0));
+            }
+            if (reply instanceof BatchReply.ConditionFailed failed) {
+                return Promise.failed(SqlError.of(
+                        SqlState.UNIQUE_VIOLATION,
+                        "ingested key collides with an existing one: "
+                                + KeyPrinter.print(failed.key())));
+            }
+            SqlError error = KvPort.errorOf(reply);
+            return isTransient(error) && attempt < ATTEMPTS_MAX
+                    ? send(request, readAt, attempt + 1)
+                    : Promise.failed(error);
+        });
+    }
+}
