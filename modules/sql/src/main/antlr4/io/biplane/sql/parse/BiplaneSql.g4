@@ -26,6 +26,7 @@ statement
     | showTables
     | databaseStatement
     | showRanges
+    | showFingerprints
     | alterRanges
     | relocateRange
     | showZones
@@ -58,7 +59,7 @@ intersectArms : queryPrimary (INTERSECT (ALL | DISTINCT)? queryPrimary)* ;
 
 queryPrimary
     : SELECT (ALL | DISTINCT)? selectItem (COMMA selectItem)*
-      (FROM tableRef (COMMA tableRef)*)?
+      (FROM tableRef (COMMA tableRef)* asOfClause?)?
       where? groupBy? having?
     | VALUES valueRow (COMMA valueRow)*
     | TABLE tableName
@@ -71,7 +72,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | DATABASE | DATABASES | USE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | OF | DATABASE | DATABASES | USE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -94,6 +95,9 @@ tableAlias : (AS name | bareAlias) aliasColumns? ;
 aliasColumns : LPAREN name (COMMA name)* RPAREN ;
 
 tableName : name (DOT name)* ;
+
+/** SYSTEM is matched as a name, so that it needs no quotes elsewhere. */
+asOfClause : AS OF system=name TIME expr ;
 
 where : WHERE expr ;
 groupBy : GROUP BY expr (COMMA expr)* ;
@@ -195,6 +199,8 @@ showRanges
     : SHOW RANGES (FROM (relation | CURRENT_CATALOG | DATABASE database=name))? (WITH option=name)?
     ;
 
+showFingerprints : SHOW EXPERIMENTAL_FINGERPRINTS FROM (TABLE tableName | virtualClusterWord clusterSpec) ;
+
 alterRanges
     : ALTER relation SPLIT at=name select (WITH option=name expr)?
     | ALTER relation UNSPLIT (ALL | at=name select)
@@ -228,6 +234,7 @@ transactionMode
     | READ ONLY
     | READ WRITE
     | PRIORITY (LOW | NORMAL | HIGH)
+    | asOfClause
     ;
 
 sessionSetting
@@ -428,9 +435,9 @@ name : IDENTIFIER | QUOTED_IDENTIFIER | nonReserved ;
 
 nonReserved
     : ABORT | ALTER | ANALYZE | BEGIN | BETWEEN | BY | CASCADE | CHARACTER | CHARACTERISTICS | CLUSTER | CLUSTERS | COLUMNS
-    | COMMIT | COMMITTED | CONFLICT | DEALLOCATE | DELETE | DISCARD | DO | DOUBLE | DROP | EXECUTE | EXPLAIN
+    | COMMIT | COMMITTED | CONFLICT | DEALLOCATE | DELETE | DISCARD | DO | DOUBLE | DROP | EXECUTE | EXPERIMENTAL_FINGERPRINTS | EXPLAIN
     | EXTERNAL | FAMILY | FILTER | FIRST | GRANT | HIGH | IF | IMMEDIATE | INCLUDE | INDEX | INSERT | ISOLATION | KEY
-    | LAST | LEVEL | LOCAL | LOGIN | LOW | MATERIALIZED | NAMES | NOLOGIN | NORMAL | NOTHING | NULLS | ONLY | OPERATOR | ORDINALITY
+    | LAST | LEVEL | LOCAL | LOGIN | LOW | MATERIALIZED | NAMES | NOLOGIN | NORMAL | NOTHING | NULLS | OF | ONLY | OPERATOR | ORDINALITY
     | OVER | PARTITION | PASSWORD | PRECISION | PREPARE | PRIORITY | PUBLIC | READ | RECURSIVE
     | RENAME | REPEATABLE | RESET | RESTRICT | REVOKE | ROLE | ROLES | ROLLBACK | ROW | ROWS | SERIALIZABLE | SERVICE
     | SESSION | SET | SETTING | SETTINGS | SHARE | SHARED | SHOW | START | STOP | STORING | SYMMETRIC | TABLES
@@ -457,13 +464,14 @@ CURRENT_SCHEMA : 'current_schema' ; CURRENT_TIMESTAMP : 'current_timestamp' ; CU
 DEALLOCATE : 'deallocate' ; DISCARD : 'discard' ; DEFAULT : 'default' ; DELETE : 'delete' ; DESC : 'desc' ;
 DISTINCT : 'distinct' ; DO : 'do' ; DOUBLE : 'double' ; DROP : 'drop' ; ELSE : 'else' ;
 END : 'end' ; EXCEPT : 'except' ; EXECUTE : 'execute' ; EXISTS : 'exists' ; EXPLAIN : 'explain' ;
+EXPERIMENTAL_FINGERPRINTS : 'experimental_fingerprints' ;
 EXTERNAL : 'external' ; FALSE : 'false' ; FAMILY : 'family' ; FILTER : 'filter' ; FIRST : 'first' ; FOR : 'for' ;
 FROM : 'from' ; FULL : 'full' ; GROUP : 'group' ; HAVING : 'having' ; HIGH : 'high' ; IF : 'if' ;
 ILIKE : 'ilike' ; IMMEDIATE : 'immediate' ; INCLUDE : 'include' ; IN : 'in' ; INDEX : 'index' ; INNER : 'inner' ;
 INSERT : 'insert' ; INTERSECT : 'intersect' ; INTO : 'into' ; IS : 'is' ; ISNULL : 'isnull' ; ISOLATION : 'isolation' ;
 JOIN : 'join' ; KEY : 'key' ; LAST : 'last' ; LATERAL : 'lateral' ; LEADING : 'leading' ; LEFT : 'left' ; LEVEL : 'level' ; LIKE : 'like' ;
 LIMIT : 'limit' ; LOCAL : 'local' ; LOW : 'low' ; MATERIALIZED : 'materialized' ; NAMES : 'names' ; NORMAL : 'normal' ; NOT : 'not' ; NOTHING : 'nothing' ;
-NOTNULL : 'notnull' ; NULL : 'null' ; NULLS : 'nulls' ; OFFSET : 'offset' ; ON : 'on' ;
+NOTNULL : 'notnull' ; NULL : 'null' ; NULLS : 'nulls' ; OF : 'of' ; OFFSET : 'offset' ; ON : 'on' ;
 ONLY : 'only' ; OPERATOR : 'operator' ; OR : 'or' ; ORDER : 'order' ;
 ORDINALITY : 'ordinality' ; OUTER : 'outer' ; OVER : 'over' ; PARTITION : 'partition' ; PRECISION : 'precision' ;
 PREPARE : 'prepare' ; PRIMARY : 'primary' ; PRIORITY : 'priority' ; PUBLIC : 'public' ;

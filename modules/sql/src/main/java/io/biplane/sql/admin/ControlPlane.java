@@ -2,6 +2,7 @@ package io.biplane.sql.admin;
 
 import io.biplane.base.key.Span;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
@@ -60,6 +61,12 @@ public interface ControlPlane {
      * default there are no ranges.
      */
     default Promise<RangePort> ranges(RangeStatement statement) {
+        return Promise.failed(SqlError.unsupported(
+                statement.tag() + " without a cluster", "Connect to a node.", 0));
+    }
+
+    /** The same for fingerprints. */
+    default Promise<FingerprintPort> fingerprints(FingerprintStatement statement) {
         return Promise.failed(SqlError.unsupported(
                 statement.tag() + " without a cluster", "Connect to a node.", 0));
     }

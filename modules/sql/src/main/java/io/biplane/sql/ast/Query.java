@@ -10,10 +10,11 @@ public final class Query {
     /** What a query's rows come from; ORDER BY and LIMIT stand outside. */
     public sealed interface Body {}
 
-    /** {@code SELECT … FROM … WHERE … GROUP BY … HAVING …}. */
+    /** {@code SELECT … FROM … AS OF SYSTEM TIME … WHERE … GROUP BY … HAVING …}. */
     public record Block(
             Projection projection,
             Optional<Source> from,
+            Optional<Expr> asOf,
             Optional<Expr> where,
             Grouping grouping,
             int position)

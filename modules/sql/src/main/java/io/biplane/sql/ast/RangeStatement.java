@@ -10,7 +10,8 @@ import java.util.Optional;
 /** A statement that shows or changes the ranges of tables. */
 @NullMarked
 public sealed interface RangeStatement extends Statement
-        permits RangeStatement.Relocate,
+        permits FingerprintStatement,
+                RangeStatement.Relocate,
                 RangeStatement.Scatter,
                 RangeStatement.Show,
                 RangeStatement.Split,

@@ -158,7 +158,7 @@ public sealed interface Statement
     /** Statements on the session itself. */
     sealed interface Session extends Statement {}
 
-    record Begin(Optional<Boolean> isReadOnly) implements Session {}
+    record Begin(Optional<Boolean> isReadOnly, Optional<Expr> asOf) implements Session {}
 
     enum Commit implements Session {
         COMMIT
@@ -183,7 +183,8 @@ public sealed interface Statement
      *
      * @param isReadOnly absent if that is not said
      */
-    record SetTransaction(boolean isForSession, Optional<Boolean> isReadOnly, int position)
+    record SetTransaction(
+            boolean isForSession, Optional<Boolean> isReadOnly, Optional<Expr> asOf, int position)
             implements Session {}
 
     /** {@code variable} is empty for ALL. */

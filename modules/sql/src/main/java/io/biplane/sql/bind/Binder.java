@@ -162,4 +162,14 @@ public final class Binder {
                                 + bound.type().kind().sqlName(),
                         expr.position()));
     }
+
+    /**
+     * An expression that names no column, with the type that it has by itself.
+     *
+     * @param clause where it stands, for messages
+     */
+    public static Scalar constant(Expr expr, String clause, TextSettings settings) {
+        Parameters none = new Parameters(0, List.of(), settings);
+        return new ExprBinder(Scope.EMPTY, none, AggregateCollector.none(clause)).bind(expr);
+    }
 }

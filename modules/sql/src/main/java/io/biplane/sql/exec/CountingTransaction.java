@@ -2,6 +2,7 @@ package io.biplane.sql.exec;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 
 import java.util.List;
 import java.util.Optional;
@@ -122,5 +123,10 @@ public final class CountingTransaction implements KvTransaction {
     @Override
     public void adopt(LeafState leaf, List<Span> spans) {
         inner.adopt(leaf, spans);
+    }
+
+    @Override
+    public Timestamp fixReadTime() {
+        return inner.fixReadTime();
     }
 }

@@ -2,6 +2,8 @@ package io.biplane.sql.exec;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.sql.error.SqlError;
 
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,15 @@ public interface KvTransaction {
      * not move beyond a change of it; a commit does not depend on it.
      */
     default void readsBy(Key key, long version) {}
+
+    /**
+     * The time of this transaction's reads, which does not move from now on: a read that would have
+     * to move it fails with 40001. Writes commit above it.
+     */
+    default Timestamp fixReadTime() {
+        throw SqlError.unsupported("a timestamp without a cluster", "Connect to a node.", 0)
+                .toException();
+    }
 
     /** Validates and applies. A transaction without writes and guards may be answered at once. */
     Promise<CommitResult> commit();

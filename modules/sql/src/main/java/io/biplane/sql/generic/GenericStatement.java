@@ -161,6 +161,7 @@ public final class GenericStatement {
                 new Query.Block(
                         block.projection(),
                         block.from(),
+                        block.asOf(),
                         block.where().map(condition -> with(condition, others)),
                         block.grouping(),
                         block.position()),

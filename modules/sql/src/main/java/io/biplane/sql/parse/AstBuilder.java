@@ -64,6 +64,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.ShowRangesContext show) {
             return RangeBuilder.show(show);
         }
+        if (kind instanceof BiplaneSqlParser.ShowFingerprintsContext show) {
+            return RangeBuilder.fingerprints(show);
+        }
         if (kind instanceof BiplaneSqlParser.AlterRangesContext alter) {
             return RangeBuilder.alter(alter, exprs);
         }
@@ -231,14 +234,16 @@ final class AstBuilder {
         return new Statement.ShowTables(Optional.ofNullable(context.tableName()).map(Names::table));
     }
 
-    private static Statement transaction(BiplaneSqlParser.TransactionContext context) {
+    private Statement transaction(BiplaneSqlParser.TransactionContext context) {
         if (context.COMMIT() != null || context.END() != null) {
             return Statement.Commit.COMMIT;
         }
         if (context.ROLLBACK() != null || context.ABORT() != null) {
             return Statement.Rollback.ROLLBACK;
         }
-        return new Statement.Begin(isReadOnly(context.transactionMode()));
+        return new Statement.Begin(
+                isReadOnly(context.transactionMode()),
+                AsOfClauses.of(context.transactionMode(), exprs));
     }
 
     /** What the modes say of writes; 0A000 for an isolation level that there is not. */
@@ -255,7 +260,7 @@ final class AstBuilder {
         return isReadOnly;
     }
 
-    private static Statement sessionSetting(BiplaneSqlParser.SessionSettingContext context) {
+    private Statement sessionSetting(BiplaneSqlParser.SessionSettingContext context) {
         if (context.ALL() != null) {
             return context.SHOW() != null
                     ? new Statement.ShowVariable(Optional.empty())
@@ -265,6 +270,7 @@ final class AstBuilder {
             return new Statement.SetTransaction(
                     context.CHARACTERISTICS() != null,
                     isReadOnly(context.transactionMode()),
+                    AsOfClauses.of(context.transactionMode(), exprs),
                     Names.position(context));
         }
         Name variable = variable(context);

@@ -86,7 +86,7 @@ final class ControlBuilder {
         return context.getText().toLowerCase(Locale.ROOT);
     }
 
-    private static TenantSpec spec(BiplaneSqlParser.ClusterSpecContext context) {
+    static TenantSpec spec(BiplaneSqlParser.ClusterSpecContext context) {
         if (context.ALL() != null) {
             return TenantSpec.All.ALL;
         }

@@ -161,6 +161,7 @@ final class QueryBuilder {
                 new Query.Projection(false, List.of(new Query.Star(Optional.empty(), position))),
                 Optional.of(table),
                 Optional.empty(),
+                Optional.empty(),
                 new Query.Grouping(List.of(), Optional.empty()),
                 position);
     }
@@ -180,6 +181,7 @@ final class QueryBuilder {
         return new Query.Block(
                 new Query.Projection(context.DISTINCT() != null, items(context.selectItem())),
                 from,
+                AsOfClauses.of(context, exprs),
                 where(context.where()),
                 new Query.Grouping(keys, having),
                 Names.position(context));

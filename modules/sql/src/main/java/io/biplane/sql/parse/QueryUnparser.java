@@ -60,6 +60,7 @@ final class QueryUnparser {
         text.append(block.projection().isDistinct() ? "DISTINCT " : "");
         text.append(Unparser.list(block.projection().items(), QueryUnparser::item));
         block.from().ifPresent(from -> text.append(" FROM ").append(source(from)));
+        text.append(Unparser.clause(" AS OF SYSTEM TIME ", block.asOf()));
         text.append(Unparser.clause(" WHERE ", block.where()));
         if (!block.grouping().keys().isEmpty()) {
             text.append(" GROUP BY ")

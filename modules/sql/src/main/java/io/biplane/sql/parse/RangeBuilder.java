@@ -1,5 +1,6 @@
 package io.biplane.sql.parse;
 
+import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlError;
@@ -28,6 +29,14 @@ final class RangeBuilder {
             expect("details", context.option);
         }
         return new RangeStatement.Show(target, context.option != null);
+    }
+
+    static RangeStatement fingerprints(BiplaneSqlParser.ShowFingerprintsContext context) {
+        return context.TABLE() != null
+                ? new FingerprintStatement.FromTable(
+                        new RangeStatement.OfTable(Names.table(context.tableName())))
+                : new FingerprintStatement.FromVirtualCluster(
+                        ControlBuilder.spec(context.clusterSpec()));
     }
 
     static RangeStatement alter(BiplaneSqlParser.AlterRangesContext context, ExprBuilder exprs) {

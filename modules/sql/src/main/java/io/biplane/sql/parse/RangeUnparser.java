@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.ZoneStatement;
@@ -37,6 +38,12 @@ final class RangeUnparser {
             return "ALTER RANGE " + move.range() + " RELOCATE "
                     + move.from().map(from -> "VOTERS FROM " + from).orElse("LEASE") + " TO "
                     + move.to();
+        }
+        if (statement instanceof FingerprintStatement.FromTable show) {
+            return show.tag() + " FROM " + target(show.table());
+        }
+        if (statement instanceof FingerprintStatement.FromVirtualCluster show) {
+            return show.tag() + " FROM VIRTUAL CLUSTER " + show.text(Unparser.QUOTING);
         }
         if (statement instanceof ZoneStatement zone) {
             return zone(zone);

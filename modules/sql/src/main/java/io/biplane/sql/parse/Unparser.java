@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Syntax trees to canonical text: keywords in upper case, one space, parentheses round operators.
  */
 public final class Unparser {
-    private static final ControlStatement.Quoting QUOTING = new ControlStatement.Quoting() {
+    static final ControlStatement.Quoting QUOTING = new ControlStatement.Quoting() {
         @Override
         public String name(String name) {
             return Unparser.name(name);
@@ -182,8 +182,9 @@ public final class Unparser {
 
     private static String begin(Statement.Begin begin) {
         return begin.isReadOnly()
-                .map(is -> is ? "BEGIN READ ONLY" : "BEGIN READ WRITE")
-                .orElse("BEGIN");
+                        .map(is -> is ? "BEGIN READ ONLY" : "BEGIN READ WRITE")
+                        .orElse("BEGIN")
+                + clause(" AS OF SYSTEM TIME ", begin.asOf());
     }
 
     private static String session(Statement.Session session) {
@@ -212,7 +213,8 @@ public final class Unparser {
                             : "SET TRANSACTION")
                     + set.isReadOnly()
                             .map(isReadOnly -> isReadOnly ? " READ ONLY" : " READ WRITE")
-                            .orElse(" ISOLATION LEVEL SERIALIZABLE");
+                            .orElse(" ISOLATION LEVEL SERIALIZABLE")
+                    + clause(" AS OF SYSTEM TIME ", set.asOf());
         }
         if (session instanceof Statement.ShowVariable show) {
             return "SHOW " + show.variable().map(name -> dotted(name.text())).orElse("ALL");

@@ -125,7 +125,6 @@ final class UnsupportedStatements {
                     "pause",
                     "restore",
                     "resume",
-                    "show experimental_fingerprints",
                     "show jobs",
                     "show range",
                     "show sessions"));

@@ -45,6 +45,7 @@ public final class SessionFunctions {
 
     /** The same of what is known without a look at the catalog. */
     private static final List<String> OF_SESSION = List.of(
+            "decimal cluster_logical_timestamp",
             "name current_catalog",
             "name current_database",
             "name current_role",

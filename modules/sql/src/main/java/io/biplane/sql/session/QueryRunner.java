@@ -4,6 +4,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.change.ChangeExecutor;
@@ -46,6 +47,7 @@ final class QueryRunner {
     private final TransactionScope transaction;
     private final SessionVariables variables;
     private final PlanSource plans;
+    private final PastReads past;
     private final StatementBounds bounds;
     private final SessionContext view;
 
@@ -55,6 +57,7 @@ final class QueryRunner {
             TransactionScope transaction,
             SessionContext view,
             PlanSource plans,
+            PastReads past,
             StatementBounds bounds) {
         this.server = server;
         this.connection = ports.kv();
@@ -63,6 +66,7 @@ final class QueryRunner {
         this.transaction = transaction;
         this.variables = view.sessionVariables();
         this.plans = plans;
+        this.past = past;
         this.view = view;
     }
 
@@ -102,6 +106,13 @@ final class QueryRunner {
             WorkCounters work,
             Optional<PlanStatistics> statistics) {
         checkSafe(request.statement());
+        Optional<Timestamp> asOf = past.ownTime(request.statement());
+        if (asOf.isPresent()) {
+            return past.begin(asOf.get(), work)
+                    .flatMap(then -> runAt(
+                            then,
+                            new Run(request, parameters, then.startMicros(), work, statistics)));
+        }
         Optional<TransactionScope.Open> open = transaction.open();
         if (open.isEmpty()) {
             Run run = new Run(request, parameters, view.statementStartMicros(), work, statistics);
@@ -119,9 +130,27 @@ final class QueryRunner {
             server.catalogStore().readBy(counting, plan.tables());
             return informed(
                             compiled,
+                            transaction.changedCatalog(),
                             work,
                             () -> execute(plan.action(), context(run, compiled, counting, false)))
                     .map(outcome -> result(compiled, request.statement(), outcome, work));
+        });
+    }
+
+    /** A query AS OF SYSTEM TIME meets no conflict, so it is tried once. */
+    private Promise<StatementResult> runAt(PastReads.Past then, Run run) {
+        Optional<CatalogSnapshot> catalog = Optional.of(then.catalog());
+        KvTransaction kv = new CountingTransaction(then.kv(), bounds.resources(run.work()));
+        return plans.plan(run.request(), catalog, run.work()).flatMap(compiled -> {
+            PlanSource.checkColumns(run.request().described(), compiled.columns());
+            return informed(
+                            compiled,
+                            catalog,
+                            run.work(),
+                            () -> execute(
+                                    compiled.plan().action(), context(run, compiled, kv, true)))
+                    .map(outcome ->
+                            result(compiled, run.request().statement(), outcome, run.work()));
         });
     }
 
@@ -137,6 +166,7 @@ final class QueryRunner {
                 server.environment()::uniqueRowId,
                 compiled.evaluators(),
                 view);
+        view.runsIn(counting);
         run.statistics().ifPresent(statistics -> statistics.begin(compiled.plan()));
         return new ExecContext(
                 counting,
@@ -151,9 +181,12 @@ final class QueryRunner {
 
     /** What {@code run} gives, once the session knows what the plan asks of it. */
     private <T> Promise<T> informed(
-            CompiledPlan compiled, WorkCounters work, Supplier<Promise<T>> run) {
+            CompiledPlan compiled,
+            Optional<CatalogSnapshot> ownCatalog,
+            WorkCounters work,
+            Supplier<Promise<T>> run) {
         return compiled.need() == SessionNeed.CATALOG
-                ? plans.newestCatalog(transaction.changedCatalog(), work).flatMap(catalog -> {
+                ? plans.newestCatalog(ownCatalog, work).flatMap(catalog -> {
                     view.use(catalog);
                     return run.get();
                 })
@@ -198,6 +231,7 @@ final class QueryRunner {
         try {
             executing = informed(
                     compiled,
+                    Optional.empty(),
                     run.work(),
                     () -> execute(plan.action(), context(run, compiled, kv, true)));
         } catch (SqlException failure) {

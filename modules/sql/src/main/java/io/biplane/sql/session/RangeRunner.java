@@ -6,6 +6,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
@@ -83,6 +84,9 @@ final class RangeRunner {
     }
 
     static List<ResultColumn> columns(RangeStatement statement) {
+        if (statement instanceof FingerprintStatement fingerprints) {
+            return FingerprintRunner.columns(fingerprints);
+        }
         if (statement instanceof ZoneStatement zone) {
             return ZoneRunner.columns(zone);
         }
@@ -330,8 +334,7 @@ final class RangeRunner {
     }
 
     /** One row for each item. The next item is begun when the row before it is there. */
-    private static <T> Promise<List<Object[]>> inTurn(
-            List<T> items, Function<T, Promise<Object[]>> row) {
+    static <T> Promise<List<Object[]>> inTurn(List<T> items, Function<T, Promise<Object[]>> row) {
         Promise<List<Object[]>> rows = Promise.ready(new ArrayList<>());
         for (T item : items) {
             rows = rows.flatMap(done -> row.apply(item).then(done::add).map(added -> done));

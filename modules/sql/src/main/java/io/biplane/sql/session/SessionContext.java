@@ -5,10 +5,16 @@ import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.pgcatalog.SystemCatalog;
+import io.biplane.sql.scalar.EvalContext;
+import io.biplane.sql.scalar.Evaluator;
+import io.biplane.sql.scalar.Evaluators;
+import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.SessionInfo;
+import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.style.CatalogNames;
 import io.biplane.sql.types.style.TextStyle;
 import io.biplane.sql.variable.SessionVariables;
@@ -31,6 +37,9 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     private Optional<SystemCatalog> catalog = Optional.empty();
     private long statementStartMicros;
 
+    /** The transaction in which the present statement runs a plan. */
+    private Optional<KvTransaction> running = Optional.empty();
+
     SessionContext(
             TenantSql server,
             SessionVariables variables,
@@ -50,6 +59,12 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     /** Reads the clock for the statement that begins. */
     void beginStatement() {
         statementStartMicros = nowMicros();
+        running = Optional.empty();
+    }
+
+    /** The statement runs a plan in this transaction. */
+    void runsIn(KvTransaction transaction) {
+        running = Optional.of(transaction);
     }
 
     @Override
@@ -62,6 +77,17 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
         if (catalog.filter(known -> known.snapshot() == snapshot).isEmpty()) {
             catalog = Optional.of(new SystemCatalog(this, snapshot));
         }
+    }
+
+    /** The value of an expression that names no column. */
+    Object evaluate(Scalar scalar) {
+        EvalContext context = new EvalContext(
+                new Object[0],
+                nowMicros() - TimestampText.EPOCH_MICROS,
+                server.environment()::uniqueRowId,
+                Evaluators.create(),
+                this);
+        return Evaluator.of(scalar).evaluate(new Object[0], context);
     }
 
     /** The system catalogs of the current database. */
@@ -79,6 +105,10 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     @Override
     public Object call(String function, Object[] arguments) {
+        if (function.equals("cluster_logical_timestamp")) {
+            return SystemTime.decimal(
+                    running.map(KvTransaction::fixReadTime).orElseGet(server.environment()::now));
+        }
         return catalog().call(function, arguments);
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.sql.session;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.key.Timestamp;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.scalar.Function;
 
@@ -10,6 +11,11 @@ import java.util.List;
 public interface SessionEnvironment {
     /** Microseconds since 1970-01-01 UTC on the node's own clock, for {@code now()}. */
     long nowMicros();
+
+    /** A new reading of the node's hybrid clock. By default it has no logical part. */
+    default Timestamp now() {
+        return Timestamp.of(nowMicros() * 1_000);
+    }
 
     /**
      * A number unique in the virtual cluster, for tables without a primary key and

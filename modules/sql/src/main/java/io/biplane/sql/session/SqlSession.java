@@ -428,6 +428,9 @@ public final class SqlSession {
                 || statement instanceof Statement.ResetAll
                 || statement instanceof Statement.SetTransaction) {
             joinBatch();
+            if (statement instanceof Statement.SetTransaction set && set.asOf().isPresent()) {
+                return runner.readAt(set.asOf().get(), work).map(moved -> settings.set(set, work));
+            }
             Optional<Name> database = SettingStatements.chosenDatabase(statement);
             return database.isPresent()
                     ? runner.database(database.get(), work)

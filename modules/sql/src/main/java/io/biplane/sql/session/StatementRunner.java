@@ -1,10 +1,12 @@
 package io.biplane.sql.session;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
@@ -27,12 +29,8 @@ import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.plan.Explain;
 import io.biplane.sql.plan.PlanStatistics;
-import io.biplane.sql.scalar.EvalContext;
-import io.biplane.sql.scalar.Evaluator;
-import io.biplane.sql.scalar.Evaluators;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.ArrayList;
@@ -50,9 +48,11 @@ final class StatementRunner {
     private final TransactionScope transaction;
     private final SessionVariables variables;
     private final PlanSource plans;
+    private final PastReads past;
     private final QueryRunner queries;
     private final SchemaRunner schema;
     private final RangeRunner ranges;
+    private final FingerprintRunner fingerprints;
     private final StatementBounds bounds;
     private final SessionContext view;
 
@@ -70,8 +70,10 @@ final class StatementRunner {
         this.view = view;
         this.bounds = bounds;
         this.plans = new PlanSource(server, connection, bounds);
-        this.queries = new QueryRunner(server, ports, transaction, view, plans, bounds);
+        this.past = new PastReads(server, connection, transaction, view, bounds);
+        this.queries = new QueryRunner(server, ports, transaction, view, plans, past, bounds);
         this.ranges = new RangeRunner(server, controlPlane, transaction, variables, plans, bounds);
+        this.fingerprints = new FingerprintRunner(server, controlPlane, variables, past, bounds);
         this.schema = new SchemaRunner(server, ports, transaction, view, plans, bounds);
     }
 
@@ -83,6 +85,9 @@ final class StatementRunner {
         }
         if (statement instanceof Statement.Explain explain) {
             return explain(explain, prepared, parameters, work);
+        }
+        if (statement instanceof FingerprintStatement show) {
+            return fingerprints.run(show, transaction.past().map(PastReads.Past::at), work);
         }
         if (statement instanceof RangeStatement range) {
             if (range.isChange()) {
@@ -105,12 +110,21 @@ final class StatementRunner {
                     SqlState.UNDEFINED_PARAMETER, "this statement takes no arguments");
         }
         if (statement instanceof Statement.Begin begin) {
-            return Promise.ready(begin(begin, work));
+            return begin(begin, work);
         }
         if (statement instanceof Statement.Schema change) {
             return schema.run(change, work);
         }
         throw new InvariantViolation("no case for " + statement);
+    }
+
+    /** The plan of a statement that is not run, by the descriptors of the time that it reads. */
+    private Promise<CompiledPlan> plan(PlanSource.Request request, WorkCounters work) {
+        Optional<Timestamp> at = past.ownTime(request.statement());
+        return at.isEmpty()
+                ? plans.plan(request, transaction.changedCatalog(), work)
+                : past.begin(at.get(), work)
+                        .flatMap(then -> plans.plan(request, Optional.of(then.catalog()), work));
     }
 
     private PlanSource.Request request(
@@ -158,7 +172,7 @@ final class StatementRunner {
                         return explained(lines, work);
                     });
         }
-        return plans.plan(request, transaction.changedCatalog(), work).flatMap(compiled -> {
+        return plan(request, work).flatMap(compiled -> {
             List<String> lines = new ArrayList<>(Explain.lines(
                     compiled.plan(), variables.distributionMode(), isVerbose, Optional.empty()));
             if (!explain.options().contains(ExplainOption.DISTSQL)) {
@@ -177,7 +191,25 @@ final class StatementRunner {
         return StatementResult.rows(EXPLAIN_COLUMNS, rows, "EXPLAIN", work);
     }
 
-    private StatementResult begin(Statement.Begin begin, WorkCounters work) {
+    private Promise<StatementResult> begin(Statement.Begin begin, WorkCounters work) {
+        // Evaluated first, so that a wrong time opens no transaction.
+        Optional<Timestamp> at = begin.asOf().map(past::time);
+        StatementResult begun = beginNow(begin, work);
+        return at.isEmpty() ? Promise.ready(begun) : readAt(at.get(), work).map(then -> begun);
+    }
+
+    /** SET TRANSACTION AS OF SYSTEM TIME. Outside a transaction it only checks the time. */
+    Promise<?> readAt(Expr clause, WorkCounters work) {
+        Timestamp at = past.time(clause);
+        return transaction.open().isEmpty() ? Promise.ready(at) : readAt(at, work);
+    }
+
+    private Promise<?> readAt(Timestamp at, WorkCounters work) {
+        transaction.checkUnused();
+        return past.begin(at, work).then(transaction::moveTo);
+    }
+
+    private StatementResult beginNow(Statement.Begin begin, WorkCounters work) {
         if (transaction.isOfBatch()) {
             begin.isReadOnly().ifPresent(isReadOnly -> transaction.setReadOnly(isReadOnly, 0));
             transaction.keep();
@@ -218,7 +250,7 @@ final class StatementRunner {
             transaction.end();
             return Promise.ready(StatementResult.done(isAborted ? "ROLLBACK" : "COMMIT", work));
         }
-        boolean hasChangedCatalog = transaction.changedCatalog().isPresent();
+        boolean hasChangedCatalog = transaction.hasChangedCatalog();
         boolean hasReplaced = transaction.hasReplaced();
         List<QualifiedName> names = transaction.possiblyReusedNames();
         KvTransaction kv = transaction.open().orElseThrow().kv();
@@ -282,7 +314,7 @@ final class StatementRunner {
         if (!(statement instanceof Statement.Plannable plannable)) {
             return Promise.ready(StatementDescription.EMPTY);
         }
-        return plans.plan(request(plannable, prepared), transaction.changedCatalog(), work)
+        return plan(request(plannable, prepared), work)
                 .map(compiled -> new StatementDescription(
                         compiled.plan().parameterTypes(), compiled.columns()));
     }
@@ -292,7 +324,7 @@ final class StatementRunner {
         if (!(explain.statement() instanceof Statement.Plannable plannable)) {
             throw Unsupported.EXPLAIN.at(1).toException();
         }
-        return plans.plan(request(plannable, prepared), transaction.changedCatalog(), work)
+        return plan(request(plannable, prepared), work)
                 .map(compiled -> new StatementDescription(
                         compiled.plan().parameterTypes(), EXPLAIN_COLUMNS));
     }
@@ -309,18 +341,11 @@ final class StatementRunner {
                     SqlState.UNDEFINED_PARAMETER,
                     "expected " + types.size() + " arguments, got " + expressions.size());
         }
-        long nowMicros = server.environment().nowMicros() - TimestampText.EPOCH_MICROS;
-        EvalContext context = new EvalContext(
-                new Object[0],
-                nowMicros,
-                server.environment()::uniqueRowId,
-                Evaluators.create(),
-                view);
         List<Object> values = new ArrayList<>(types.size());
         for (int i = 0; i < types.size(); i++) {
             Scalar scalar =
                     Binder.constant(expressions.get(i), types.get(i), variables.textSettings());
-            values.add(Evaluator.of(scalar).evaluate(new Object[0], context));
+            values.add(view.evaluate(scalar));
         }
         return values;
     }

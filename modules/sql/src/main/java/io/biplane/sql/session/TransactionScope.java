@@ -44,6 +44,9 @@ final class TransactionScope {
     /** Present after a schema change of this transaction. */
     private Optional<Changed> changed = Optional.empty();
 
+    /** Present in a transaction AS OF SYSTEM TIME. */
+    private Optional<PastReads.Past> past = Optional.empty();
+
     private final Set<Long> madeTables = new TreeSet<>();
     private final KnownTables knownTables = new KnownTables();
     private final ReadTables readTables = new ReadTables();
@@ -106,7 +109,7 @@ final class TransactionScope {
     void uses(List<TableDescriptor> tables, Optional<CatalogSnapshot> catalog) {
         knownTables.hasQueried = true;
         // One that has changed the catalog has read it at its own instant.
-        if (changed.isEmpty() && !knownTables.areAsKnown(tables, catalog)) {
+        if (changedCatalog().isEmpty() && !knownTables.areAsKnown(tables, catalog)) {
             throw restart(SCHEMA_CHANGED).toException();
         }
     }
@@ -137,8 +140,35 @@ final class TransactionScope {
         return open;
     }
 
+    /** The transaction's own catalog: as it has changed it, or as it was at its fixed time. */
     Optional<CatalogSnapshot> changedCatalog() {
-        return changed.map(Changed::catalog);
+        return past.isPresent() ? past.map(PastReads.Past::catalog) : changed.map(Changed::catalog);
+    }
+
+    boolean hasChangedCatalog() {
+        return changed.isPresent();
+    }
+
+    Optional<PastReads.Past> past() {
+        return past;
+    }
+
+    /** Fails with 25001 if the transaction's time can no longer be chosen. */
+    void checkUnused() {
+        if (knownTables.hasQueried || changedCatalog().isPresent()) {
+            throw new SqlException(
+                    SqlState.ACTIVE_TRANSACTION,
+                    "AS OF SYSTEM TIME must be set once, before any query");
+        }
+    }
+
+    /** The open transaction only reads from here on, at a fixed time. */
+    void moveTo(PastReads.Past then) {
+        open.ifPresent(unused -> {
+            unused.kv().rollback();
+            open = Optional.of(new Open(then.kv(), true, then.startMicros(), unused.isOfBatch()));
+            past = Optional.of(then);
+        });
     }
 
     /** Whether the transaction has changed or dropped a descriptor. */
@@ -192,6 +222,12 @@ final class TransactionScope {
      * Source: PostgreSQL's {@code check_transaction_read_only}.
      */
     void setReadOnly(boolean isReadOnly, int position) {
+        if (!isReadOnly && past.isPresent()) {
+            throw new SqlException(
+                    SqlState.ACTIVE_TRANSACTION,
+                    "AS OF SYSTEM TIME specified with READ WRITE mode",
+                    position);
+        }
         if (!isReadOnly
                 && knownTables.hasQueried
                 && open.filter(Open::isReadOnly).isPresent()) {
@@ -206,6 +242,7 @@ final class TransactionScope {
     /** The transaction is over, one way or the other. */
     void end() {
         open = Optional.empty();
+        past = Optional.empty();
         changed = Optional.empty();
         madeTables.clear();
         readTables.clear();

@@ -47,6 +47,19 @@ class RoundTripTest {
         assertThat(Unparser.unparse(SqlParser.parse(text).statement())).isEqualTo(text);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT * FROM t AS u AS OF SYSTEM TIME '-1s' WHERE k",
+                "BEGIN READ ONLY AS OF SYSTEM TIME 1.5",
+                "SET TRANSACTION READ ONLY AS OF SYSTEM TIME '-1s'",
+                "SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE d.t",
+                "SHOW EXPERIMENTAL_FINGERPRINTS FROM VIRTUAL CLUSTER [3]"
+            })
+    void when_aStatementOnThePastIsCanonical_then_itIsUnparsedAsWritten(String text) {
+        assertThat(Unparser.unparse(SqlParser.parse(text).statement())).isEqualTo(text);
+    }
+
     @Test
     void when_tokensAreLostOrDoubled_then_theParserAnswersWithAnSqlErrorOrAStatement() {
         for (int i = 0; i < 2_000; i++) {

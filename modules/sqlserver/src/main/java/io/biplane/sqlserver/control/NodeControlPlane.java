@@ -3,9 +3,11 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.FingerprintPort;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.ast.ZoneStatement;
@@ -67,6 +69,12 @@ public final class NodeControlPlane
     public Promise<RangePort> ranges(RangeStatement statement) {
         RangeRules.check(statement, context.server());
         return checkAdmin(statement.tag()).map(allowed -> context.ranges());
+    }
+
+    @Override
+    public Promise<FingerprintPort> fingerprints(FingerprintStatement statement) {
+        Fingerprints.check(statement, context.server());
+        return checkAdmin(statement.tag()).map(allowed -> new Fingerprints(context));
     }
 
     @Override

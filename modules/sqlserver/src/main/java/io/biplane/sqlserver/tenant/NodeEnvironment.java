@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.key.Timestamp;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.session.SessionEnvironment;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
@@ -43,6 +44,11 @@ final class NodeEnvironment implements SessionEnvironment {
     @Override
     public ClusterVersion release() {
         return setup.binary();
+    }
+
+    @Override
+    public Timestamp now() {
+        return setup.storage().clock().now();
     }
 
     @Override

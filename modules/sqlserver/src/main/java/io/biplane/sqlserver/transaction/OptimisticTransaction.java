@@ -46,6 +46,9 @@ final class OptimisticTransaction implements KvTransaction {
     /** The first read, or a refresh, while it settles the instant; other reads wait for it. */
     private Optional<Promise<?>> choosing = Optional.empty();
 
+    /** Whether a client has seen the instant, so that no refresh may move it. */
+    private boolean isFixed;
+
     private Stage stage = Unsent.OPEN;
 
     /** How far it has come. */
@@ -155,7 +158,7 @@ final class OptimisticTransaction implements KvTransaction {
         if (stage == Unsent.OPEN && (choosing.isPresent() || !sent.equals(snapshot))) {
             return read(requests); // the refresh of another read has not covered this one
         }
-        if (stage == Unsent.OPEN && reply instanceof BatchReply.Uncertain uncertain) {
+        if (stage == Unsent.OPEN && !isFixed && reply instanceof BatchReply.Uncertain uncertain) {
             return refresh(uncertain).flatMap(moved -> read(requests));
         }
         return Promise.ready(responses(reply));
@@ -211,6 +214,27 @@ final class OptimisticTransaction implements KvTransaction {
             return ok.responses();
         }
         throw new SqlException(KvPort.errorOf(reply));
+    }
+
+    @Override
+    public Timestamp fixReadTime() {
+        if (choosing.isPresent()) {
+            throw new SqlException(
+                    SqlState.SERIALIZATION_FAILURE,
+                    "restart transaction: its timestamp was asked for while a read was moving it");
+        }
+        snapshot = snapshotOrNow();
+        isFixed = true;
+        return snapshot.readAt();
+    }
+
+    private Snapshot snapshotOrNow() {
+        if (snapshot.isChosen()) {
+            return snapshot;
+        }
+        Timestamp now = port.setup().clock().now();
+        return new Snapshot(
+                now, options.uncertainTo().orElseGet(port::uncertainTo).max(now));
     }
 
     @Override
@@ -398,12 +422,8 @@ final class OptimisticTransaction implements KvTransaction {
         if (!writes.isEmpty() || choosing.isPresent()) {
             return Optional.empty();
         }
-        if (snapshot.isChosen()) {
-            return Optional.of(new LeafState(snapshot.readAt(), snapshot.uncertainTo()));
-        }
-        Timestamp now = port.setup().clock().now();
-        Timestamp doubtEnd = options.uncertainTo().orElseGet(port::uncertainTo);
-        return Optional.of(new LeafState(now, doubtEnd.max(now)));
+        Snapshot reads = snapshotOrNow();
+        return Optional.of(new LeafState(reads.readAt(), reads.uncertainTo()));
     }
 
     @Override

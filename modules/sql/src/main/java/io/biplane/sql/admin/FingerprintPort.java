@@ -1,0 +1,23 @@
+package io.biplane.sql.admin;
+
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.exec.Promise;
+
+import org.jspecify.annotations.NullMarked;
+
+/** A session's access to digests of committed data, which do not depend on the tenant prefix. */
+@NullMarked
+public interface FingerprintPort {
+    /** A virtual cluster's name and fingerprint. */
+    record OfTenant(String name, long fingerprint) {}
+
+    /** Of the rows in a span of the session's own, without table ids and version timestamps. */
+    Promise<Long> rows(Span span, Timestamp at);
+
+    /**
+     * Of all rows of a virtual cluster, with their timestamps. Fails with 42704 if it is unknown.
+     */
+    Promise<OfTenant> virtualCluster(TenantSpec target, Timestamp at);
+}

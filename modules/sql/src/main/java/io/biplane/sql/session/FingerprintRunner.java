@@ -1,0 +1,97 @@
+package io.biplane.sql.session;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.admin.FingerprintPort;
+import io.biplane.sql.ast.FingerprintStatement;
+import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.bind.IndexNames;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.StatementBounds;
+import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.types.Null;
+import io.biplane.sql.types.SqlType;
+import io.biplane.sql.variable.SessionVariables;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Runs {@code SHOW EXPERIMENTAL_FINGERPRINTS}, at one time for all its rows. */
+@NullMarked
+final class FingerprintRunner {
+    private static final List<ResultColumn> OF_TABLE = List.of(
+            new ResultColumn("index_name", SqlType.STRING),
+            new ResultColumn("fingerprint", SqlType.STRING));
+
+    private static final List<ResultColumn> OF_VIRTUAL_CLUSTER = List.of(
+            new ResultColumn("tenant_name", SqlType.STRING),
+            new ResultColumn("start_ts", SqlType.DECIMAL),
+            new ResultColumn("end_ts", SqlType.DECIMAL),
+            new ResultColumn("fingerprint", SqlType.INT8));
+
+    private final TenantSql server;
+    private final ControlPlane controlPlane;
+    private final SessionVariables variables;
+    private final PastReads past;
+    private final StatementBounds bounds;
+
+    FingerprintRunner(
+            TenantSql server,
+            ControlPlane controlPlane,
+            SessionVariables variables,
+            PastReads past,
+            StatementBounds bounds) {
+        this.server = server;
+        this.controlPlane = controlPlane;
+        this.variables = variables;
+        this.past = past;
+        this.bounds = bounds;
+    }
+
+    static List<ResultColumn> columns(FingerprintStatement statement) {
+        return statement instanceof FingerprintStatement.FromTable ? OF_TABLE : OF_VIRTUAL_CLUSTER;
+    }
+
+    /** @param asOf empty for the present */
+    Promise<StatementResult> run(
+            FingerprintStatement statement, Optional<Timestamp> asOf, WorkCounters work) {
+        return cancellable(controlPlane.fingerprints(statement))
+                .flatMap(port -> {
+                    Timestamp at = asOf.orElseGet(server.environment()::now);
+                    if (statement instanceof FingerprintStatement.FromVirtualCluster cluster) {
+                        return cancellable(port.virtualCluster(cluster.target(), at))
+                                .map(found -> List.<Object[]>of(new Object[] {
+                                    found.name(),
+                                    Null.NULL,
+                                    SystemTime.decimal(at),
+                                    found.fingerprint()
+                                }));
+                    }
+                    RangeStatement.OfTable table =
+                            ((FingerprintStatement.FromTable) statement).table();
+                    return past.begin(at, work).flatMap(then -> indexes(port, table, then));
+                })
+                .map(rows -> StatementResult.rows(
+                        columns(statement), rows, statement.tag() + " " + rows.size(), work));
+    }
+
+    private Promise<List<Object[]>> indexes(
+            FingerprintPort port, RangeStatement.OfTable name, PastReads.Past then) {
+        StoredTable table = new StoredTable(
+                server.tenantPrefix(),
+                IndexNames.resolve(then.catalog(), variables.database(), name).table());
+        return RangeRunner.inTurn(
+                Stream.concat(Stream.of(table.primary()), table.secondary().stream())
+                        .toList(),
+                index -> cancellable(port.rows(index.span(), then.at()))
+                        .map(fingerprint -> new Object[] {index.name(), fingerprint.toString()}));
+    }
+
+    private <T> Promise<T> cancellable(Promise<T> promise) {
+        return bounds.cancellation().orCancelled(promise);
+    }
+}

@@ -1,0 +1,121 @@
+package io.biplane.sql.session;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query;
+import io.biplane.sql.ast.Statement;
+import io.biplane.sql.bind.Binder;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvConnection;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.StatementBounds;
+import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.types.TimestampText;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Optional;
+
+/**
+ * {@code AS OF SYSTEM TIME} in one session: evaluates the clause, and opens read-only transactions
+ * that have the descriptors of that time. Their plans are not cached.
+ */
+@NullMarked
+final class PastReads {
+    private final TenantSql server;
+    private final KvConnection connection;
+    private final TransactionScope transaction;
+    private final SessionContext view;
+    private final StatementBounds bounds;
+
+    /** A transaction at a fixed time, and the catalog that it sees. */
+    record Past(Timestamp at, KvTransaction kv, CatalogSnapshot catalog) {
+        /** What {@code now()} returns in it, in microseconds since 1970. */
+        long startMicros() {
+            return SystemTime.timestamp(at) + TimestampText.EPOCH_MICROS;
+        }
+    }
+
+    PastReads(
+            TenantSql server,
+            KvConnection connection,
+            TransactionScope transaction,
+            SessionContext view,
+            StatementBounds bounds) {
+        this.server = server;
+        this.connection = connection;
+        this.transaction = transaction;
+        this.view = view;
+        this.bounds = bounds;
+    }
+
+    /** The time that the clause names, which must not be in the future. */
+    Timestamp time(Expr clause) {
+        Timestamp at = timeOrFuture(clause);
+        Timestamp now = server.environment().now();
+        if (at.isAfter(now)) {
+            throw SystemTime.invalid(
+                            "cannot specify timestamp in the future (" + at + " > " + now + ")")
+                    .error()
+                    .at(clause.position())
+                    .toException();
+        }
+        return at;
+    }
+
+    /** The same for a time on another cluster's clock. */
+    Timestamp timeOrFuture(Expr clause) {
+        Scalar scalar = Binder.constant(
+                clause, "AS OF SYSTEM TIME", view.sessionVariables().textSettings());
+        Object value = view.evaluate(scalar);
+        try {
+            return SystemTime.of(
+                    value, scalar.type().kind(), server.environment().now(), view.style());
+        } catch (SqlException invalid) {
+            throw invalid.error().at(clause.position()).toException();
+        }
+    }
+
+    /**
+     * The time at which a statement reads in a transaction of its own; empty if it has no clause,
+     * or repeats that of the open transaction.
+     */
+    Optional<Timestamp> ownTime(Statement statement) {
+        return statement instanceof Statement.Select select
+                        && select.body() instanceof Query.Block block
+                ? block.asOf().flatMap(this::ownTime)
+                : Optional.empty();
+    }
+
+    Optional<Timestamp> ownTime(Expr clause) {
+        Timestamp at = time(clause);
+        if (transaction.past().filter(past -> past.at().equals(at)).isPresent()) {
+            return Optional.empty();
+        }
+        if (transaction.past().isPresent()
+                || transaction.open().isPresent() && !transaction.isOfBatch()) {
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "inconsistent AS OF SYSTEM TIME timestamp")
+                    .at(clause.position())
+                    .hint("A transaction reads at one time. Set it with BEGIN AS OF SYSTEM TIME.")
+                    .toException();
+        }
+        return Optional.of(at);
+    }
+
+    /** Begins a transaction at a time. It holds nothing, so it need not be ended. */
+    Promise<Past> begin(Timestamp at, WorkCounters work) {
+        KvTransaction kv = connection.begin(TxnOptions.asOf(at));
+        work.addCatalogLoad();
+        return bounds.cancellation()
+                .orCancelled(server.catalogStore().load(kv))
+                .map(catalog -> new Past(at, kv, catalog));
+    }
+}

@@ -1,0 +1,54 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.sql.admin.FingerprintPort;
+import io.biplane.sql.ast.FingerprintStatement;
+import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.bulk.BulkKv;
+import io.biplane.sqlserver.bulk.Fingerprint;
+
+import org.jspecify.annotations.NullMarked;
+
+/** Computes the fingerprints that a session asks for, from exports. */
+@NullMarked
+final class Fingerprints implements FingerprintPort {
+    private final ControlContext context;
+
+    Fingerprints(ControlContext context) {
+        this.context = context;
+    }
+
+    /** Fails unless this virtual cluster may run the statement. */
+    static void check(FingerprintStatement statement, ServerView server) {
+        if (statement instanceof FingerprintStatement.FromVirtualCluster cluster) {
+            if (!server.tenant().isSystem()) {
+                throw new SqlException(
+                        SqlState.INSUFFICIENT_PRIVILEGE,
+                        "only the system tenant can fingerprint other tenants");
+            }
+            cluster.check();
+        }
+    }
+
+    @Override
+    public Promise<Long> rows(Span span, Timestamp at) {
+        return context.bulk().fingerprint(span, BulkKv.Window.at(at), Fingerprint.Mode.CONTENT);
+    }
+
+    @Override
+    public Promise<OfTenant> virtualCluster(TenantSpec target, Timestamp at) {
+        return Transactions.run(context.kv(), Transactions::tenants)
+                .map(tenants -> Transactions.find(tenants, target))
+                .flatMap(tenant -> context.bulk()
+                        .fingerprint(
+                                TenantKeys.span(tenant.id()),
+                                BulkKv.Window.at(at),
+                                Fingerprint.Mode.VERSIONS)
+                        .map(fingerprint -> new OfTenant(tenant.name(), fingerprint)));
+    }
+}
