@@ -28,6 +28,7 @@ import io.biplane.node.join.ClusterSeat;
 import io.biplane.node.join.JoinServer;
 import io.biplane.node.join.NodeRecords;
 import io.biplane.node.router.ConnectionRouter;
+import io.biplane.recovery.statement.RecoveryStatements;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
@@ -252,6 +253,7 @@ final class NodeParts {
                         ids,
                         this::isLive),
                 questions,
+                RecoveryStatements::new,
                 new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
                 SqlCostModel.defaults(),
                 services,

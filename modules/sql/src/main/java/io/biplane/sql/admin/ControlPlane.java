@@ -77,6 +77,12 @@ public interface ControlPlane {
                 statement.tag() + " without a cluster", "Connect to a node.", 0));
     }
 
+    /** The session's access to backups. By default there are none, and this throws 0A000. */
+    default RecoveryPort recovery() {
+        throw SqlError.unsupported("backup without a cluster", "Connect to a node.", 0)
+                .toException();
+    }
+
     /** Whether {@code span} lies in one range. By default it does. */
     default Promise<Boolean> isInOneRange(Span span) {
         return Promise.ready(true);

@@ -14,7 +14,8 @@ public sealed interface Statement
                 Statement.Schema,
                 Statement.Session,
                 ControlStatement,
-                RangeStatement {
+                RangeStatement,
+                RecoveryStatement {
     /** Statements that are bound against the catalog and planned. */
     sealed interface Plannable extends Statement {}
 

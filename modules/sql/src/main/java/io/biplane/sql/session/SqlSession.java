@@ -5,6 +5,7 @@ import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
@@ -451,7 +452,8 @@ public final class SqlSession {
         }
         if (statement instanceof Statement.CreateIndex
                 || statement instanceof Statement.DropIndex
-                || statement instanceof RangeStatement range && range.isChange()) {
+                || statement instanceof RangeStatement range && range.isChange()
+                || statement instanceof RecoveryStatement recovery && recovery.isChange()) {
             transaction.endIfUntouched();
         } else if (!(statement instanceof Statement.Begin)) {
             joinBatch();

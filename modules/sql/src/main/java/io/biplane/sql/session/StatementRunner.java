@@ -4,11 +4,13 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
 import io.biplane.sql.ast.ZoneStatement;
@@ -108,6 +110,9 @@ final class StatementRunner {
         if (!parameters.isEmpty()) {
             throw new SqlException(
                     SqlState.UNDEFINED_PARAMETER, "this statement takes no arguments");
+        }
+        if (statement instanceof RecoveryStatement recovery) {
+            return recovery(recovery, work);
         }
         if (statement instanceof Statement.Begin begin) {
             return begin(begin, work);
@@ -311,6 +316,10 @@ final class StatementRunner {
                     .orElseGet(() -> Promise.ready(List.of()))
                     .map(types -> new StatementDescription(types, RangeRunner.columns(range)));
         }
+        if (statement instanceof RecoveryStatement recovery) {
+            return Promise.ready(new StatementDescription(
+                    List.of(), columns(controlPlane.recovery().columns(recovery))));
+        }
         if (!(statement instanceof Statement.Plannable plannable)) {
             return Promise.ready(StatementDescription.EMPTY);
         }
@@ -363,7 +372,35 @@ final class StatementRunner {
         return (statement.isChange()
                         ? bounds.awaitChange(statement.tag(), submitted)
                         : bounds.cancellation().orCancelled(submitted))
-                .map(reply -> controlResult(statement, reply, work));
+                .map(reply -> controlResult(statement.tag(), reply, work));
+    }
+
+    private Promise<StatementResult> recovery(RecoveryStatement statement, WorkCounters work) {
+        if (statement.isChange()) {
+            checkAlone(statement.tag());
+        }
+        RecoveryPort port = controlPlane.recovery();
+        return bounds.cancellation()
+                .orCancelled(controlPlane.checkAdmin(statement.tag()))
+                .flatMap(allowed -> {
+                    Promise<ControlReply> running = port.run(statement, new RecoverySession());
+                    return statement.isChange()
+                            ? bounds.awaitChange(statement.tag(), running)
+                            : bounds.cancellation().orCancelled(running);
+                })
+                .map(reply -> controlResult(statement.tag(), reply, work));
+    }
+
+    private final class RecoverySession implements RecoveryPort.Session {
+        @Override
+        public String database() {
+            return variables.database();
+        }
+
+        @Override
+        public Object constant(Expr expr, SqlType type) {
+            return constants(List.of(expr), List.of(type)).get(0);
+        }
     }
 
     /** The one place that decides which virtual cluster may make which. */
@@ -398,15 +435,19 @@ final class StatementRunner {
     }
 
     private static StatementResult controlResult(
-            ControlStatement statement, ControlReply reply, WorkCounters work) {
+            String tag, ControlReply reply, WorkCounters work) {
         if (reply instanceof ControlReply.Refused refused) {
             throw refused.error().toException();
         }
         if (reply instanceof ControlReply.Rows rows) {
-            List<ResultColumn> columns = new ArrayList<>();
-            rows.columns().forEach(c -> columns.add(new ResultColumn(c.name(), c.type())));
-            return StatementResult.rows(columns, rows.rows(), statement.tag(), work);
+            return StatementResult.rows(columns(rows.columns()), rows.rows(), tag, work);
         }
-        return StatementResult.done(statement.tag(), work);
+        return StatementResult.done(tag, work);
+    }
+
+    private static List<ResultColumn> columns(List<ControlReply.Column> columns) {
+        return columns.stream()
+                .map(column -> new ResultColumn(column.name(), column.type()))
+                .toList();
     }
 }

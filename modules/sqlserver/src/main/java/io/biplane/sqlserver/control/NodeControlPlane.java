@@ -5,6 +5,7 @@ import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.FingerprintPort;
 import io.biplane.sql.admin.RangePort;
+import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.FingerprintStatement;
@@ -17,6 +18,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.UserRecord;
 
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -27,13 +29,19 @@ public final class NodeControlPlane
         implements ControlPlane, ControlStatement.Handler<Promise<ControlReply>> {
     private final ControlContext context;
     private final Supplier<Promise<Boolean>> userCheck;
+    private final Function<ControlContext, RecoveryPort> recovery;
 
     /**
      * The handle of the session that the context belongs to.
      *
      * @param userCheck implements {@link #checkUser}
+     * @param recovery implements {@link #recovery}
      */
-    public NodeControlPlane(ControlContext context, Supplier<Promise<Boolean>> userCheck) {
+    public NodeControlPlane(
+            ControlContext context,
+            Supplier<Promise<Boolean>> userCheck,
+            Function<ControlContext, RecoveryPort> recovery) {
+        this.recovery = recovery;
         this.userCheck = userCheck;
         this.context = context;
     }
@@ -81,6 +89,11 @@ public final class NodeControlPlane
     public Promise<ZonePort> zones(ZoneStatement statement) {
         ZoneRules.checkAccess(statement, context.server());
         return checkAdmin(statement.tag()).map(allowed -> new ZoneStatements(context));
+    }
+
+    @Override
+    public RecoveryPort recovery() {
+        return recovery.apply(context);
     }
 
     @Override

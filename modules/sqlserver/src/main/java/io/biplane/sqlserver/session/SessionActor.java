@@ -126,7 +126,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 ControlContext.of(client.user(), kv, coordinator, setup.server(), sleeps);
         this.turns = new SessionTurns(services(), setup.costs(), context.getSelf());
         NodeControlPlane plane =
-                new NodeControlPlane(control, () -> client.userCheck().apply(kv));
+                new NodeControlPlane(control, () -> client.userCheck().apply(kv), setup.recovery());
         this.session =
                 setup.sql().openSession(client.user(), new SessionPorts(kv, flows, plane, turns));
         this.protocol = new ProtocolSession(session);

@@ -144,6 +144,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 new FlowGateway.Setup(
                         setup.node(), flowServer, registry, tenant.name(), setup.services()),
                 setup.coordinator(),
+                setup.recovery(),
                 state,
                 setup.costs());
 

@@ -12,6 +12,8 @@ import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.route.KvClient;
 import io.biplane.settings.registry.LiveSettings;
+import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.job.JobType;
@@ -19,6 +21,7 @@ import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +31,7 @@ import java.util.function.Predicate;
  * @param binary version of the process
  * @param storage ways to the ranges
  * @param coordinator way to the node's coordinator
+ * @param recovery runs the statements on backups
  * @param zoneDefaults what zones start from
  * @param costs CPU time of SQL work
  * @param services the machine
@@ -38,6 +42,7 @@ public record TenantServerSetup(
         ClusterVersion binary,
         Storage storage,
         ActorRef<CoordinatorClient.Question> coordinator,
+        Function<ControlContext, RecoveryPort> recovery,
         ZoneDefaults zoneDefaults,
         SqlCostModel costs,
         HostServices services,

@@ -53,7 +53,8 @@ class ReadsBehindCommitsTest {
                     new Server(HostServices.of(sim.addHost("n1", HostSpec.defaults())
                             .boot(services -> Behaviors.empty()))),
                     new Timers((id, delay) -> {})),
-            () -> Promise.ready(true));
+            () -> Promise.ready(true),
+            null);
 
     private final List<Key> stored = new ArrayList<>();
     private boolean isReadable = true;

@@ -1,0 +1,29 @@
+package io.biplane.recovery.statement;
+
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sql.ast.RecoveryStatement;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.control.ControlContext;
+
+import java.util.List;
+
+/** Passes each statement of one session to the class that runs it. */
+public final class RecoveryStatements implements RecoveryPort {
+    private final ControlContext context;
+
+    public RecoveryStatements(ControlContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public List<ControlReply.Column> columns(RecoveryStatement statement) {
+        throw InvariantViolation.noCase(statement);
+    }
+
+    @Override
+    public Promise<ControlReply> run(RecoveryStatement statement, Session session) {
+        throw InvariantViolation.noCase(statement);
+    }
+}
