@@ -28,6 +28,8 @@ import io.biplane.node.join.ClusterSeat;
 import io.biplane.node.join.JoinServer;
 import io.biplane.node.join.NodeRecords;
 import io.biplane.node.router.ConnectionRouter;
+import io.biplane.recovery.backup.BackupJob;
+import io.biplane.recovery.restore.RestoreJob;
 import io.biplane.recovery.statement.RecoveryStatements;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.LiveSettings;
@@ -257,7 +259,7 @@ final class NodeParts {
                 new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
                 SqlCostModel.defaults(),
                 services,
-                List.of());
+                List.of(new BackupJob(), new RestoreJob()));
     }
 
     /** A tenant server's way to the ranges: through the wall, in its own name only. */

@@ -54,7 +54,7 @@ public enum FileKind {
         if (end < magic.length || !Arrays.equals(file, 0, magic.length, magic, 0, magic.length)) {
             throw damaged(name, "it does not begin like a backup file");
         }
-        if (checksum(file) != crc(file, end)) {
+        if (ByteBuffer.wrap(file).getInt(end) != crc(file, end)) {
             throw damaged(name, "checksum mismatch");
         }
         try {
@@ -72,11 +72,6 @@ public enum FileKind {
         } catch (IllegalArgumentException invalid) {
             throw damaged(name, String.valueOf(invalid.getMessage()));
         }
-    }
-
-    /** The checksum at the end of a file that was written or verified. */
-    public static int checksum(byte[] file) {
-        return ByteBuffer.wrap(file).getInt(file.length - Integer.BYTES);
     }
 
     /** XX001, for a file whose content cannot be used. */

@@ -3,6 +3,7 @@ package io.biplane.recovery.statement;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
@@ -19,11 +20,17 @@ public final class RecoveryStatements implements RecoveryPort {
 
     @Override
     public List<ControlReply.Column> columns(RecoveryStatement statement) {
+        if (statement instanceof BackupStatement backup) {
+            return BackupStatements.columns(backup);
+        }
         throw InvariantViolation.noCase(statement);
     }
 
     @Override
     public Promise<ControlReply> run(RecoveryStatement statement, Session session) {
+        if (statement instanceof BackupStatement backup) {
+            return new BackupStatements(context).run(backup, session);
+        }
         throw InvariantViolation.noCase(statement);
     }
 }

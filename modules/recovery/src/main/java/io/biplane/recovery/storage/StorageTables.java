@@ -33,11 +33,11 @@ public final class StorageTables {
                 userFileNames(owner), KeyEncoding.tableSpan(prefix(owner), USER_FILE_CONTENTS));
     }
 
-    static Key connection(TenantId owner, String name) {
+    public static Key connection(TenantId owner, String name) {
         return key(owner, CONNECTIONS, name);
     }
 
-    static String connectionName(TenantId owner, Key key) {
+    public static String connectionName(TenantId owner, Key key) {
         return text(owner, CONNECTIONS, key);
     }
 

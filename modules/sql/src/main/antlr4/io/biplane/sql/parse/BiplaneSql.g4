@@ -31,6 +31,9 @@ statement
     | relocateRange
     | showZones
     | configureZone
+    | backup
+    | restore
+    | showBackups
     | transaction
     | virtualCluster
     | clusterSetting
@@ -72,7 +75,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | OF | DATABASE | DATABASES | USE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -219,6 +222,32 @@ zoneTarget : relation | DATABASE database=name | kind=name (DEFAULT | zone=name)
 zoneAssignment : parts+=name (DOT parts+=name)* EQ (copy=name FROM source=name | expr) ;
 
 relation : TABLE tableName | INDEX (tableName AT_SIGN)? name ;
+
+// ---- backups ----
+
+backup : BACKUP backupTargets? INTO (subdirectory IN)? string asOfClause? backupOptions? ;
+
+restore : RESTORE backupTargets? FROM subdirectory IN string asOfClause? backupOptions? ;
+
+showBackups : SHOW BACKUPS IN string | SHOW BACKUP FROM? subdirectory IN string backupOptions? ;
+
+backupTargets
+    : DATABASE name (COMMA name)*
+    | TABLE tablePattern (COMMA tablePattern)*
+    | virtualClusterWord (INTEGER | clusterSpec)
+    ;
+
+tablePattern : tableName (DOT STAR)? ;
+
+/** LATEST and OPTIONS are matched as names. */
+subdirectory : name | string ;
+
+backupOptions
+    : WITH backupOption (COMMA backupOption)*
+    | WITH word=name LPAREN backupOption (COMMA backupOption)* RPAREN
+    ;
+
+backupOption : name (EQ settingValue)? ;
 
 // ---- session ----
 
@@ -443,6 +472,7 @@ nonReserved
     | SESSION | SET | SETTING | SETTINGS | SHARE | SHARED | SHOW | START | STOP | STORING | SYMMETRIC | TABLES
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
+    | BACKUP | BACKUPS | RESTORE
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
     | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
     ;
@@ -450,6 +480,7 @@ nonReserved
 // ---- tokens ----
 
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
+BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;

@@ -1,10 +1,10 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.key.Timestamp;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
-import io.biplane.sql.types.SqlType;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -19,8 +19,11 @@ public interface RecoveryPort {
         /** The name of the current database, which need not exist. */
         String database();
 
-        /** The value of an expression without columns. */
-        Object constant(Expr expr, SqlType type);
+        /** The time after AS OF SYSTEM TIME; fails if it is in the future. */
+        Timestamp pastTime(Expr clause);
+
+        /** The same for a time on another cluster's clock, which may be in the future. */
+        Timestamp anyTime(Expr clause);
     }
 
     /** The columns of the statement's rows; none if it has no rows. Nothing is run. */

@@ -4,7 +4,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A statement on backups, their storage or their schedules. Only members of admin may run it. */
 @NullMarked
-public non-sealed interface RecoveryStatement extends Statement {
+public sealed interface RecoveryStatement extends Statement permits BackupStatement {
 
     /** The command tag. */
     String tag();

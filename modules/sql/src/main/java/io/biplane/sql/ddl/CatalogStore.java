@@ -108,27 +108,56 @@ public final class CatalogStore {
         });
     }
 
+    /** Whether the last table that had one of these names was dropped. */
+    Promise<Boolean> wasAnyDropped(KvTransaction transaction, List<QualifiedName> names) {
+        return names.isEmpty()
+                ? Promise.ready(false)
+                : tableIds(transaction, names).map(ids -> ids.contains(DROPPED));
+    }
+
+    /** What the namespace holds for those of the names that have an entry. */
+    private Promise<List<Long>> tableIds(KvTransaction transaction, List<QualifiedName> names) {
+        List<Key> keys = names.stream()
+                .map(name -> CatalogKeys.namespace(tenantPrefix, name))
+                .toList();
+        return transaction
+                .get(keys)
+                .map(values -> values.stream()
+                        .flatMap(Optional::stream)
+                        .map(CatalogStore::number)
+                        .toList());
+    }
+
     /** Takes the next table id; fails with 54000 if there are {@link #TABLES_MAX} tables. */
     Promise<Long> allocateId(KvTransaction transaction) {
-        Key counter = CatalogKeys.nextTableId(tenantPrefix);
-        return next(transaction, counter, KeyEncoding.FIRST_USER_TABLE_ID).flatMap(id -> {
+        return reserveIds(transaction, 1).flatMap(id -> {
             boolean mayBeFull = id - KeyEncoding.FIRST_USER_TABLE_ID >= TABLES_MAX;
             return mayBeFull
-                    ? load(transaction).then(CatalogStore::checkRoom).map(catalog -> id)
+                    ? load(transaction).then(catalog -> checkRoom(catalog, 1)).map(catalog -> id)
                     : Promise.ready(id);
         });
     }
 
-    private static Promise<Long> next(KvTransaction transaction, Key counter, long first) {
+    /** Takes consecutive table ids, and returns the first. */
+    Promise<Long> reserveIds(KvTransaction transaction, int count) {
+        return next(
+                transaction,
+                CatalogKeys.nextTableId(tenantPrefix),
+                KeyEncoding.FIRST_USER_TABLE_ID,
+                count);
+    }
+
+    private static Promise<Long> next(
+            KvTransaction transaction, Key counter, long first, int count) {
         return transaction.get(List.of(counter)).map(values -> {
             long id = values.get(0).map(CatalogStore::number).orElse(first);
-            transaction.put(counter, bytes(id + 1));
+            transaction.put(counter, bytes(id + count));
             return id;
         });
     }
 
-    private static void checkRoom(CatalogSnapshot catalog) {
-        if (catalog.tables().size() >= TABLES_MAX) {
+    static void checkRoom(CatalogSnapshot catalog, int more) {
+        if (catalog.tables().size() + more > TABLES_MAX) {
             throw SqlError.of(
                             SqlState.PROGRAM_LIMIT_EXCEEDED,
                             "a virtual cluster can have at most " + TABLES_MAX + " tables")
@@ -142,7 +171,8 @@ public final class CatalogStore {
         return next(
                         transaction,
                         CatalogKeys.nextDatabaseId(tenantPrefix),
-                        DatabaseDescriptor.FIRST_ID)
+                        DatabaseDescriptor.FIRST_ID,
+                        1)
                 .map(id -> {
                     DatabaseDescriptor database = new DatabaseDescriptor(id, name);
                     transaction.put(CatalogKeys.databaseNamespace(tenantPrefix, name), bytes(id));
@@ -229,15 +259,8 @@ public final class CatalogStore {
      * @return whether any of the names belongs to a table
      */
     public Promise<Boolean> markUnleasable(KvTransaction transaction, List<QualifiedName> names) {
-        List<Key> keys = names.stream()
-                .map(name -> CatalogKeys.namespace(tenantPrefix, name))
-                .toList();
-        return transaction.get(keys).map(values -> {
-            List<Long> ids = values.stream()
-                    .flatMap(Optional::stream)
-                    .map(CatalogStore::number)
-                    .filter(id -> id != DROPPED)
-                    .toList();
+        return tableIds(transaction, names).map(entries -> {
+            List<Long> ids = entries.stream().filter(id -> id != DROPPED).toList();
             for (long id : ids) {
                 transaction.put(
                         CatalogKeys.unleasable(tenantPrefix, id),

@@ -41,7 +41,7 @@ final class DatabaseStatements {
         Name name = create.name();
         return store.load(transaction).flatMap(catalog -> {
             if (catalog.database(name.text()).isEmpty()) {
-                checkRoom(catalog);
+                checkRoom(catalog, 1);
                 return store.createDatabase(transaction, name.text()).map(made -> create.tag());
             }
             if (!create.isIfNotExists()) {
@@ -54,8 +54,8 @@ final class DatabaseStatements {
         });
     }
 
-    private static void checkRoom(CatalogSnapshot catalog) {
-        if (catalog.databases().size() >= CatalogStore.DATABASES_MAX) {
+    static void checkRoom(CatalogSnapshot catalog, int more) {
+        if (catalog.databases().size() + more > CatalogStore.DATABASES_MAX) {
             throw SqlError.of(
                             SqlState.PROGRAM_LIMIT_EXCEEDED,
                             "a virtual cluster can have at most " + CatalogStore.DATABASES_MAX

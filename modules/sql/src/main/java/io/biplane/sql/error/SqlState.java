@@ -91,12 +91,14 @@ public enum SqlState {
     TOO_MANY_COLUMNS("54011"),
     OBJECT_NOT_IN_PREREQUISITE_STATE("55000"),
     CANT_CHANGE_RUNTIME_PARAM("55P02"),
+    OPERATOR_INTERVENTION("57000"),
     QUERY_CANCELED("57014"),
     /** The server or virtual cluster is shutting down or draining. */
     ADMIN_SHUTDOWN("57P01"),
     IDLE_SESSION_TIMEOUT("57P05"),
     /** A connection between SQL instances; CockroachDB's own code of this class. */
     INTERNAL_CONNECTION_FAILURE("58C01"),
+    UNDEFINED_FILE("58P01"),
     INTERNAL_ERROR("XX000"),
     /** An error without a code of its own. Source: CockroachDB {@code pgcode.Uncategorized}. */
     UNCATEGORIZED("XXUUU"),

@@ -79,6 +79,15 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.ConfigureZoneContext configure) {
             return ZoneBuilder.configure(configure, exprs);
         }
+        if (kind instanceof BiplaneSqlParser.BackupContext backup) {
+            return BackupBuilder.backup(backup, exprs);
+        }
+        if (kind instanceof BiplaneSqlParser.RestoreContext restore) {
+            return BackupBuilder.restore(restore, exprs);
+        }
+        if (kind instanceof BiplaneSqlParser.ShowBackupsContext show) {
+            return BackupBuilder.show(show);
+        }
         if (kind instanceof BiplaneSqlParser.VirtualClusterContext cluster) {
             return ControlBuilder.virtualCluster(cluster);
         }

@@ -95,7 +95,7 @@ final class ControlBuilder {
                 : new TenantSpec.ByName(name(context.clusterName()).text());
     }
 
-    private static long id(Token digits) {
+    static long id(Token digits) {
         try {
             return Long.parseLong(digits.getText());
         } catch (NumberFormatException tooLarge) {

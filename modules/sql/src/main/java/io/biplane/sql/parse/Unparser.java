@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Item;
@@ -62,6 +63,9 @@ public final class Unparser {
         }
         if (statement instanceof Statement.Session session) {
             return session(session);
+        }
+        if (statement instanceof BackupStatement backup) {
+            return BackupUnparser.unparse(backup);
         }
         if (statement instanceof RangeStatement ranges) {
             return RangeUnparser.unparse(ranges);

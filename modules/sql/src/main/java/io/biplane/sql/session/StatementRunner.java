@@ -398,8 +398,13 @@ final class StatementRunner {
         }
 
         @Override
-        public Object constant(Expr expr, SqlType type) {
-            return constants(List.of(expr), List.of(type)).get(0);
+        public Timestamp pastTime(Expr clause) {
+            return past.time(clause);
+        }
+
+        @Override
+        public Timestamp anyTime(Expr clause) {
+            return past.timeOrFuture(clause);
         }
     }
 

@@ -42,7 +42,7 @@ public final class SystemTime {
     }
 
     /** A TIMESTAMP value, rounded down. */
-    static long timestamp(Timestamp at) {
+    public static long timestamp(Timestamp at) {
         return Math.floorDiv(at.wallNanos(), NANOS_PER_MICRO) - TimestampText.EPOCH_MICROS;
     }
 

@@ -40,6 +40,15 @@ class RoundTripTest {
                 "ALTER RANGE default CONFIGURE ZONE USING DEFAULT",
                 "ALTER DATABASE d CONFIGURE ZONE DISCARD",
                 "ALTER TABLE d.t CONFIGURE ZONE USING gc.ttlseconds = COPY FROM PARENT, constraints = '[]'",
+                "BACKUP INTO 's3://b/it''s'",
+                "BACKUP TABLE d.t, \"D\".* INTO LATEST IN 's3://b' AS OF SYSTEM TIME '-1s' WITH revision_history, detached",
+                "BACKUP VIRTUAL CLUSTER 3 INTO '/2026/01' IN 's3://b'",
+                "RESTORE FROM LATEST IN 's3://b' WITH detached",
+                "RESTORE DATABASE d FROM '/2026/01' IN 's3://b' AS OF SYSTEM TIME '-1s' WITH new_db_name = 'E'",
+                "RESTORE TABLE t FROM LATEST IN 's3://b' WITH into_db = 'd'",
+                "RESTORE VIRTUAL CLUSTER \"a-b\" FROM LATEST IN 's3://b' WITH virtual_cluster_name = 'c'",
+                "SHOW BACKUPS IN 's3://b'",
+                "SHOW BACKUP FROM LATEST IN 's3://b' WITH check_files",
                 "SHOW ZONE CONFIGURATION FROM INDEX t@i",
                 "SHOW ALL ZONE CONFIGURATIONS"
             })

@@ -13,11 +13,11 @@ import java.util.TreeMap;
  * Waits until each SQL server of a virtual cluster has read its rows again, or has lost its lease.
  */
 @NullMarked
-final class LeaseHolders {
+public final class LeaseHolders {
     private LeaseHolders() {}
 
     /** The leases are read after the change, so a server that renews later reads the change too. */
-    static Promise<Boolean> await(ControlContext context) {
+    public static Promise<Boolean> await(ControlContext context) {
         return Transactions.run(
                         context.kv(), reads -> VersionStatements.liveInstances(context, reads))
                 .flatMap(instances -> {

@@ -3,9 +3,6 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
-import io.biplane.base.key.Span;
-import io.biplane.base.key.Timestamp;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
@@ -93,10 +90,7 @@ final class TenantStatements {
 
     private static Promise<ControlReply> create(
             ControlContext context, TenantId id, ControlStatement.CreateVirtualCluster statement) {
-        Span span = TenantKeys.span(id);
-        return context.ranges()
-                .split(span.end(), Timestamp.ZERO)
-                .flatMap(done -> context.ranges().split(span.start(), Timestamp.ZERO))
+        return TenantData.splitOff(context, id)
                 .flatMap(done -> Transactions.run(
                         context.kv(), transaction -> addOwnRowsIfFree(context, transaction, id)))
                 .flatMap(done -> Transactions.run(
@@ -143,7 +137,7 @@ final class TenantStatements {
     }
 
     /** The next id; empty when the name exists and that is all right. */
-    private static Optional<TenantId> newId(
+    static Optional<TenantId> newId(
             List<TenantRecord> tenants, ControlStatement.CreateVirtualCluster statement) {
         TenantSpec byName = new TenantSpec.ByName(statement.name().text());
         if (Transactions.lookUp(tenants, byName).isPresent()) {

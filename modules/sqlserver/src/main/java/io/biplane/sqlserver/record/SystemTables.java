@@ -62,6 +62,12 @@ public final class SystemTables {
         return KeyEncoding.tableSpan(Key.MIN, TENANT_SETTINGS);
     }
 
+    /** {@code system.tenant_settings}: the overrides for all virtual clusters. */
+    public static Span overridesForAll() {
+        Key prefix = KeyEncoding.int8PrimaryKey(Key.MIN, TENANT_SETTINGS, ALL_TENANTS);
+        return new Span(prefix, prefix.prefixEnd());
+    }
+
     /** {@code system.tenant_settings}: the override for one virtual cluster. */
     public static Key override(TenantId target, String name) {
         return override(target.value(), name);

@@ -1,0 +1,88 @@
+package io.biplane.recovery.backup;
+
+import io.biplane.recovery.collection.BackupCollection;
+import io.biplane.recovery.format.Counts;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.bulk.ProtectedTimestamps;
+import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.job.JobContext;
+import io.biplane.sqlserver.job.JobEnd;
+import io.biplane.sqlserver.job.JobType;
+import io.biplane.sqlserver.record.JobProgress;
+import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.transaction.KvPort;
+
+import java.util.Optional;
+
+/** The job type of BACKUP. */
+public final class BackupJob implements JobType {
+    public static final String NAME = "BACKUP";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    /** What a job that has succeeded wrote. */
+    public static Counts counts(JobRecord job) {
+        return BackupState.of(job).orElseThrow().counts();
+    }
+
+    @Override
+    public Promise<JobEnd> resume(JobContext job) {
+        BackupPlan plan = BackupPlan.of(job.record());
+        return BackupCollection.open(plan.uri(), job.control())
+                .flatMap(collection -> state(job, plan, collection)
+                        .flatMap(state -> new BackupRun(job, plan, collection, state)
+                                .run()
+                                .<JobEnd>map(done -> new JobEnd.Succeeded(
+                                        state.result().encode(),
+                                        transaction -> release(job, transaction)))))
+                .recover(error -> Promise.failed(withHint(error, plan)));
+    }
+
+    private static Promise<BackupState> state(
+            JobContext job, BackupPlan plan, BackupCollection collection) {
+        return BackupState.of(job.record())
+                .map(Promise::ready)
+                .orElseGet(() -> collection
+                        .claimFolder(plan.full(), plan.end())
+                        .map(BackupState::new)
+                        .flatMap(state -> job.checkpoint(new JobProgress(0, "", state.encode()))
+                                .map(saved -> state)));
+    }
+
+    private static SqlError withHint(SqlError error, BackupPlan plan) {
+        return KvPort.isBeforeGcThreshold(error) && !plan.start().isZero()
+                ? error.hint("The changes since the previous backup are no longer complete. Take a"
+                        + " full backup, and then incrementals more often than gc.ttlseconds.")
+                : error;
+    }
+
+    /** Files that cannot be deleted are left: without a manifest, nothing reads them. */
+    @Override
+    public Promise<Boolean> revert(JobContext job) {
+        ControlContext context = job.control();
+        Optional<BackupState> state = BackupState.of(job.record());
+        return Transactions.run(context.kv(), transaction -> release(job, transaction))
+                .flatMap(released -> state.isEmpty()
+                        ? Promise.ready(true)
+                        : BackupCollection.open(BackupPlan.of(job.record()).uri(), context)
+                                .flatMap(collection ->
+                                        collection.discard(state.get().folder()))
+                                .recover(error -> Promise.ready(true)));
+    }
+
+    private static Promise<Boolean> release(JobContext job, KvTransaction transaction) {
+        ProtectedTimestamps.release(transaction, job.control().server().tenant(), job.id());
+        return Promise.ready(true);
+    }
+
+    @Override
+    public boolean isTransient(SqlError error, int failures) {
+        return BackupCollection.isTransient(error, failures);
+    }
+}

@@ -1,0 +1,99 @@
+package io.biplane.recovery.collection;
+
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.Query;
+import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The objects of a catalog that the targets of a BACKUP or RESTORE name.
+ *
+ * @param databases those named with all their tables
+ * @param tables by id
+ */
+public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor> tables) {
+
+    /**
+     * Resolves the targets; fails with 42P01, 3D000 or 3F000. A cluster means all its databases.
+     *
+     * @param current the session's database
+     */
+    public static Selection of(
+            BackupStatement.Targets targets, CatalogSnapshot catalog, String current) {
+        TreeMap<Long, DatabaseDescriptor> databases = new TreeMap<>();
+        TreeMap<Long, TableDescriptor> tables = new TreeMap<>();
+        Consumer<DatabaseDescriptor> addDatabase = database -> {
+            databases.put(database.id(), database);
+            catalog.tables(database.id()).forEach(table -> tables.put(table.id(), table));
+        };
+        if (targets instanceof BackupStatement.Databases named) {
+            named.names().forEach(name -> addDatabase.accept(database(catalog, name)));
+        } else if (targets instanceof BackupStatement.Tables named) {
+            for (BackupStatement.TablePattern pattern : named.patterns()) {
+                if (pattern.isWildcard()) {
+                    addDatabase.accept(databaseOf(pattern.name(), catalog, current));
+                } else {
+                    TableDescriptor table = table(pattern.name(), catalog, current);
+                    tables.put(table.id(), table);
+                }
+            }
+        } else if (targets instanceof BackupStatement.OwnCluster
+                || targets instanceof BackupStatement.VirtualCluster) {
+            catalog.databases().stream()
+                    .filter(database -> !database.equals(DatabaseDescriptor.SYSTEM))
+                    .forEach(addDatabase);
+        } else {
+            throw InvariantViolation.noCase(targets);
+        }
+        return new Selection(List.copyOf(databases.values()), List.copyOf(tables.values()));
+    }
+
+    private static DatabaseDescriptor database(CatalogSnapshot catalog, Query.Name name) {
+        DatabaseDescriptor database = TableNames.database(catalog, name);
+        if (database.equals(DatabaseDescriptor.SYSTEM)) {
+            throw SqlError.unsupported(
+                            "the database system as a target",
+                            "A backup of the whole cluster has its users, zones and settings.",
+                            name.position())
+                    .toException();
+        }
+        return database;
+    }
+
+    private static DatabaseDescriptor databaseOf(
+            Query.TableName qualifier, CatalogSnapshot catalog, String current) {
+        TableNames.Schema schema = TableNames.schema(catalog, current, Optional.of(qualifier));
+        if (schema.isSystem()) {
+            throw notStored(qualifier);
+        }
+        return database(catalog, new Query.Name(schema.database(), qualifier.position()));
+    }
+
+    private static TableDescriptor table(
+            Query.TableName name, CatalogSnapshot catalog, String current) {
+        TableDescriptor table = TableNames.resolve(catalog, current, name);
+        if (table.isSystem()) {
+            throw notStored(name);
+        }
+        return table;
+    }
+
+    private static SqlException notStored(Query.TableName name) {
+        return new SqlException(
+                SqlState.WRONG_OBJECT_TYPE,
+                "\"" + String.join(".", name.parts())
+                        + "\" is a system catalog and has no stored data",
+                name.position());
+    }
+}

@@ -1,0 +1,146 @@
+package io.biplane.recovery.restore;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.kv.api.KeyVersion;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.recovery.collection.BackupCollection;
+import io.biplane.recovery.collection.Chain;
+import io.biplane.recovery.collection.Layer;
+import io.biplane.recovery.format.Counts;
+import io.biplane.recovery.format.DataFile;
+import io.biplane.recovery.format.Versions;
+import io.biplane.recovery.progress.Checkpoints;
+import io.biplane.recovery.progress.SpanSet;
+import io.biplane.recovery.progress.Workers;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.job.JobContext;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * One attempt at writing a restore's data. Tables are cut at the start of every file of every
+ * layer. Each piece merges the files that overlap it, and ingests the rows that were live at the
+ * restore's time.
+ */
+final class Ingestion {
+    private final JobContext job;
+    private final RestorePlan plan;
+    private final BackupCollection collection;
+    private final Chain chain;
+    private final RestoreState state;
+
+    /** @param from the table's prefix in the backup, which {@code to} replaces */
+    private record Piece(Span span, Key from, Key to, List<SharedFile> files) {}
+
+    /** A file that is read once, and kept until the last piece that needs it has taken its part. */
+    private final class SharedFile {
+        private final Layer layer;
+        private final DataFile file;
+        private Optional<Promise<List<KeyVersion>>> content = Optional.empty();
+        private int readerCount;
+
+        SharedFile(Layer layer, DataFile file) {
+            this.layer = layer;
+            this.file = file;
+        }
+
+        Promise<List<KeyVersion>> take(Span span) {
+            Promise<List<KeyVersion>> read = content.orElseGet(() -> collection
+                    .data(layer, file)
+                    .flatMap(versions ->
+                            job.work(file.counts().cpuNanos()).map(worked -> versions)));
+            content = --readerCount > 0 ? Optional.of(read) : Optional.empty();
+            return read.map(versions -> Versions.within(versions, span));
+        }
+    }
+
+    Ingestion(
+            JobContext job,
+            RestorePlan plan,
+            BackupCollection collection,
+            Chain chain,
+            RestoreState state) {
+        this.job = job;
+        this.plan = plan;
+        this.collection = collection;
+        this.chain = chain;
+        this.state = state;
+    }
+
+    Promise<Boolean> run() {
+        TreeMap<Long, List<SharedFile>> filesByTable = filesByTable();
+        List<Piece> pieces = new ArrayList<>();
+        plan.tableIds(state.firstTableId())
+                .forEach((table, newId) -> pieces.addAll(
+                        pieces(table, newId, filesByTable.getOrDefault(table, List.of()))));
+        Checkpoints checkpoints = new Checkpoints(job, pieces.size(), state::encode);
+        return Workers.forEach(
+                pieces,
+                piece -> ingest(piece).flatMap(counts -> {
+                    state.finish(piece.span(), counts);
+                    return checkpoints.step(true);
+                }));
+    }
+
+    /** A table starts again in a layer if the one before it lacks the table. */
+    private TreeMap<Long, List<SharedFile>> filesByTable() {
+        TreeMap<Long, List<SharedFile>> files = new TreeMap<>();
+        for (Layer layer : chain.layers()) {
+            files.keySet().retainAll(layer.manifest().coverage().tables());
+            for (DataFile file : layer.manifest().files()) {
+                files.computeIfAbsent(file.tableId(), id -> new ArrayList<>())
+                        .add(new SharedFile(layer, file));
+            }
+        }
+        return files;
+    }
+
+    /** The pieces of a table that have data and are not done. */
+    private List<Piece> pieces(long table, long newId, List<SharedFile> files) {
+        Span span = chain.last().manifest().coverage().span(table);
+        Key target = TenantKeys.table(plan.target(), newId);
+        TreeSet<Key> borders = new TreeSet<>();
+        files.forEach(shared -> borders.add(shared.file.span().start()));
+        TreeMap<Key, Piece> byStart = new TreeMap<>();
+        for (Span missing : state.missing(span)) {
+            for (Span part : SpanSet.cut(missing, borders)) {
+                byStart.put(part.start(), new Piece(part, span.start(), target, new ArrayList<>()));
+            }
+        }
+        for (SharedFile shared : files) {
+            Span covered = shared.file.span();
+            for (Piece piece : byStart.subMap(covered.start(), covered.end()).values()) {
+                piece.files().add(shared);
+                shared.readerCount++;
+            }
+        }
+        return byStart.values().stream()
+                .filter(piece -> !piece.files().isEmpty())
+                .toList();
+    }
+
+    private Promise<Counts> ingest(Piece piece) {
+        List<List<KeyVersion>> parts = new ArrayList<>();
+        return Workers.forEach(piece.files(), file -> file.take(piece.span()).then(parts::add))
+                .flatMap(read -> {
+                    List<KeyVersion> rows = Versions.liveAt(Versions.merge(parts), plan.time());
+                    rows.replaceAll(
+                            row -> new KeyVersion(rekey(row.key(), piece), row.at(), row.value()));
+                    return job.control()
+                            .bulk()
+                            .ingest(rows)
+                            .map(done -> Counts.of(rows, piece.to()));
+                });
+    }
+
+    private static Key rekey(Key key, Piece piece) {
+        return piece.to()
+                .append(Arrays.copyOfRange(key.bytes(), piece.from().length(), key.length()));
+    }
+}

@@ -1,0 +1,178 @@
+package io.biplane.recovery.restore;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.recovery.format.Metadata;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.ddl.CatalogImport;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Makes restored data visible: it writes the descriptors and, for a cluster, the other metadata.
+ */
+final class Publisher {
+    /** Names that the error about a cluster that is not empty lists. Our choice. */
+    private static final int NAMES_MAX = 10;
+
+    private final RestorePlan plan;
+    private final Metadata metadata;
+    private final TenantId source;
+    private final CatalogImport catalogs;
+
+    /** @param source the virtual cluster that was backed up */
+    Publisher(RestorePlan plan, Metadata metadata, TenantId source) {
+        this.plan = plan;
+        this.metadata = metadata;
+        this.source = source;
+        this.catalogs = new CatalogImport(TenantKeys.prefix(plan.target()));
+    }
+
+    /** Reads the target's catalog, and fails unless the restored objects fit into it. */
+    Promise<CatalogSnapshot> check(KvTransaction transaction) {
+        return catalogs.load(transaction).then(this::check);
+    }
+
+    private void check(CatalogSnapshot target) {
+        if (plan.unit().isCluster()) {
+            checkEmpty(target);
+        } else if (plan.unit() == RestorePlan.Unit.DATABASES) {
+            plan.databases().values().forEach(name -> checkAbsent(target, name));
+        } else {
+            TreeSet<String> names = new TreeSet<>();
+            tables().forEach(table -> checkTable(target, nameOf(table), names));
+        }
+        CatalogImport.checkRoom(
+                target, newDatabases(target).size(), plan.tables().size());
+    }
+
+    private static void checkEmpty(CatalogSnapshot target) {
+        List<String> found = Stream.concat(
+                        target.databases().stream()
+                                .map(DatabaseDescriptor::name)
+                                .filter(name ->
+                                        CatalogSnapshot.INITIAL.database(name).isEmpty()),
+                        target.tables().stream().map(TableDescriptor::name))
+                .toList();
+        if (!found.isEmpty()) {
+            throw SqlError.of(
+                            SqlState.UNCATEGORIZED,
+                            "full cluster restore can only be run on a cluster with no tables or"
+                                    + " databases but found " + found.size() + " descriptors: "
+                                    + found.stream().limit(NAMES_MAX).toList())
+                    .hint(
+                            "Restore into a new virtual cluster, or use RESTORE DATABASE or RESTORE TABLE.")
+                    .toException();
+        }
+    }
+
+    private static void checkAbsent(CatalogSnapshot target, String database) {
+        if (target.database(database).isPresent()) {
+            throw SqlError.of(
+                            SqlState.DUPLICATE_DATABASE,
+                            "database \"" + database + "\" already exists")
+                    .hint("Drop it, or restore WITH new_db_name = 'other'.")
+                    .toException();
+        }
+    }
+
+    /** @param taken the tables of this restore so far, which {@code into_db} can bring together */
+    private static void checkTable(CatalogSnapshot target, QualifiedName name, Set<String> taken) {
+        Optional<DatabaseDescriptor> database = target.database(name.database())
+                .filter(found -> !found.equals(DatabaseDescriptor.SYSTEM));
+        if (database.isEmpty()) {
+            throw SqlError.of(
+                            SqlState.UNCATEGORIZED,
+                            "a user database named \"" + name.database()
+                                    + "\" needs to exist to restore table \"" + name.table() + "\"")
+                    .hint("Create it, or restore WITH into_db = 'other'.")
+                    .toException();
+        }
+        if (target.table(name).isPresent()
+                || !taken.add(database.get().id() + "." + name.table())) {
+            throw SqlError.of(
+                            SqlState.DUPLICATE_TABLE,
+                            "relation \"" + name.table() + "\" already exists")
+                    .hint("Drop it, or restore WITH into_db = 'other'.")
+                    .toException();
+        }
+    }
+
+    /**
+     * Checks again and buffers all writes.
+     *
+     * @param awaitLeases completes when no server resolves a name to a dropped table
+     */
+    Promise<Boolean> publish(
+            KvTransaction transaction, long firstTableId, Supplier<Promise<Boolean>> awaitLeases) {
+        List<QualifiedName> names = tables().stream().map(this::nameOf).toList();
+        return check(transaction)
+                .flatMap(target -> catalogs.mayBeLeased(transaction, names)
+                        .flatMap(mayBeLeased ->
+                                mayBeLeased ? awaitLeases.get() : Promise.ready(true))
+                        .flatMap(
+                                free -> catalogs.createDatabases(transaction, newDatabases(target)))
+                        .flatMap(created -> publish(transaction, target, created, firstTableId)));
+    }
+
+    private Promise<Boolean> publish(
+            KvTransaction transaction,
+            CatalogSnapshot target,
+            List<DatabaseDescriptor> created,
+            long firstTableId) {
+        TreeMap<String, Long> databaseIds = new TreeMap<>();
+        Stream.concat(target.databases().stream(), created.stream())
+                .forEach(database -> databaseIds.put(database.name(), database.id()));
+        TreeMap<Long, Long> ids = new TreeMap<>(plan.tableIds(firstTableId));
+        plan.databases()
+                .forEach((id, name) -> ids.put(id, Objects.requireNonNull(databaseIds.get(name))));
+        for (TableDescriptor table : tables()) {
+            catalogs.createTable(
+                    transaction,
+                    nameOf(table),
+                    table,
+                    Objects.requireNonNull(ids.get(table.id())),
+                    Objects.requireNonNull(ids.get(table.databaseId())));
+        }
+        if (!plan.unit().isCluster()) {
+            return Promise.ready(true);
+        }
+        target.databases().stream()
+                .filter(database -> metadata.catalog().database(database.name()).isEmpty())
+                .forEach(database -> catalogs.dropEmptyDatabase(transaction, database));
+        return new SystemRows(metadata, source, plan.target()).replace(transaction, ids);
+    }
+
+    private List<String> newDatabases(CatalogSnapshot target) {
+        return plan.unit() == RestorePlan.Unit.TABLES
+                ? List.of()
+                : plan.databases().values().stream()
+                        .filter(name -> target.database(name).isEmpty())
+                        .toList();
+    }
+
+    private List<TableDescriptor> tables() {
+        return metadata.catalog().tables().stream()
+                .filter(table -> plan.tables().contains(table.id()))
+                .toList();
+    }
+
+    private QualifiedName nameOf(TableDescriptor table) {
+        return new QualifiedName(
+                Objects.requireNonNull(plan.databases().get(table.databaseId())), table.name());
+    }
+}

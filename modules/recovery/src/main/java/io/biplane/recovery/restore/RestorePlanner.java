@@ -1,0 +1,207 @@
+package io.biplane.recovery.restore;
+
+import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.key.Timestamp;
+import io.biplane.recovery.collection.BackupCollection;
+import io.biplane.recovery.collection.Features;
+import io.biplane.recovery.collection.Layer;
+import io.biplane.recovery.collection.Selection;
+import io.biplane.recovery.format.Coverage;
+import io.biplane.recovery.format.Metadata;
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
+import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.Query;
+import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.parse.Unparser;
+import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.control.TenantData;
+import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.record.JobSpec;
+
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Turns a RESTORE statement into a job. A statement that it refuses changes nothing. */
+public final class RestorePlanner {
+    private static final Setting<Boolean> IS_ENABLED =
+            Setting.bool("feature.restore.enabled", SettingScope.APPLICATION);
+
+    private final ControlContext context;
+    private final BackupStatement.Restore statement;
+    private final RestorePlan.Unit unit;
+
+    public RestorePlanner(ControlContext context, BackupStatement.Restore statement) {
+        this.context = context;
+        this.statement = statement;
+        this.unit = unit(statement.targets());
+    }
+
+    private static RestorePlan.Unit unit(BackupStatement.Targets targets) {
+        if (targets instanceof BackupStatement.Tables) {
+            return RestorePlan.Unit.TABLES;
+        }
+        if (targets instanceof BackupStatement.Databases) {
+            return RestorePlan.Unit.DATABASES;
+        }
+        return targets instanceof BackupStatement.VirtualCluster
+                ? RestorePlan.Unit.VIRTUAL_CLUSTER
+                : RestorePlan.Unit.CLUSTER;
+    }
+
+    /**
+     * Checks the statement against the backup and this cluster, and commits the job.
+     *
+     * @param database in which unqualified tables are looked up
+     * @param asOf the statement's time, which may lie in this cluster's future
+     */
+    public Promise<Boolean> start(long jobId, String database, Optional<Timestamp> asOf) {
+        Features.require(IS_ENABLED, "RESTORE", context.server());
+        if (unit == RestorePlan.Unit.VIRTUAL_CLUSTER
+                && !context.server().tenant().isSystem()) {
+            throw new SqlException(
+                    SqlState.INSUFFICIENT_PRIVILEGE,
+                    "only the system tenant can restore other tenants");
+        }
+        return BackupCollection.open(statement.collection(), context)
+                .flatMap(collection -> RestorePoint.find(collection, statement.subdirectory(), asOf)
+                        .flatMap(point -> start(jobId, database, collection, point)));
+    }
+
+    private Promise<Boolean> start(
+            long jobId, String database, BackupCollection collection, RestorePoint point) {
+        Layer last = point.chain().last();
+        Coverage coverage = last.manifest().coverage();
+        checkVersion(last);
+        checkCoverage(coverage);
+        Metadata metadata = collection.metadata(last, point.time());
+        RestorePlan plan = plan(
+                collection.uri(),
+                point,
+                select(metadata.catalog(), coverage, database),
+                metadata.catalog());
+        String description = Unparser.unparse(
+                statement.from("/" + point.chain().full().folder(), collection.uri()));
+        return Transactions.run(
+                context.kv(),
+                transaction -> admit(transaction, plan, metadata, coverage).map(admitted -> {
+                    new Jobs(context)
+                            .create(
+                                    transaction,
+                                    jobId,
+                                    new JobSpec(RestoreJob.NAME, description, admitted.encode()));
+                    return true;
+                }));
+    }
+
+    /** Checks that the names are free, and reserves that of a new virtual cluster. */
+    private Promise<RestorePlan> admit(
+            KvTransaction transaction, RestorePlan plan, Metadata metadata, Coverage coverage) {
+        return unit == RestorePlan.Unit.VIRTUAL_CLUSTER
+                ? TenantData.add(
+                                transaction,
+                                statement
+                                        .newName()
+                                        .orElse(new Query.Name(coverage.tenantName(), 0)))
+                        .map(plan::into)
+                : new Publisher(plan, metadata, coverage.tenant())
+                        .check(transaction)
+                        .map(catalog -> plan);
+    }
+
+    private void checkVersion(Layer layer) {
+        ClusterVersion written = layer.manifest().coverage().version();
+        ClusterVersion own = unit == RestorePlan.Unit.VIRTUAL_CLUSTER
+                ? context.server().storageVersion()
+                : context.server().version();
+        if (!own.isAtLeast(written)) {
+            throw refusal(
+                    "backup " + layer.folder() + " from version " + written
+                            + " is newer than current version " + own,
+                    "Upgrade this cluster, and finalize the upgrade.");
+        }
+    }
+
+    private void checkCoverage(Coverage coverage) {
+        if (unit.isCluster() && !coverage.isCluster()) {
+            throw refusal(
+                    "full cluster RESTORE can only be used on full cluster BACKUP files",
+                    "Use RESTORE DATABASE or RESTORE TABLE; SHOW BACKUP FROM lists what the backup holds.");
+        }
+        if (statement.targets() instanceof BackupStatement.VirtualCluster wanted) {
+            boolean isHeld =
+                    wanted.spec().equals(new TenantSpec.ById(coverage.tenant().value()))
+                            || wanted.spec().equals(new TenantSpec.ByName(coverage.tenantName()));
+            if (!isHeld) {
+                throw refusal(
+                        "tenant " + wanted.label() + " not in backup",
+                        "The backup holds " + coverage.tenantName() + " (id "
+                                + coverage.tenant().value() + ").");
+            }
+        }
+    }
+
+    private Selection select(CatalogSnapshot catalog, Coverage coverage, String database) {
+        Selection selection;
+        try {
+            selection = Selection.of(statement.targets(), catalog, database);
+        } catch (SqlException unresolved) {
+            SqlError cause = unresolved.error();
+            throw SqlError.of(
+                            cause.state(),
+                            "failed to resolve targets in the backup: " + cause.message())
+                    .at(cause.position())
+                    .hint("SHOW BACKUP FROM lists what the backup holds.")
+                    .toException();
+        }
+        for (DatabaseDescriptor whole : selection.databases()) {
+            boolean isMeant = unit == RestorePlan.Unit.DATABASES
+                    || catalog.tables(whole.id()).isEmpty();
+            if (isMeant && !coverage.isComplete(whole.id())) {
+                throw refusal(
+                        "the backup does not hold all tables of database \"" + whole.name() + "\"",
+                        "Use RESTORE TABLE; SHOW BACKUP FROM lists what the backup holds.");
+            }
+        }
+        return selection;
+    }
+
+    private RestorePlan plan(
+            String uri, RestorePoint point, Selection selection, CatalogSnapshot catalog) {
+        Optional<String> renamed =
+                statement.newName().filter(any -> !unit.isCluster()).map(Query.Name::text);
+        TreeMap<Long, String> databases = new TreeMap<>();
+        selection
+                .databases()
+                .forEach(whole -> databases.put(whole.id(), renamed.orElse(whole.name())));
+        TreeSet<Long> tables = new TreeSet<>();
+        for (TableDescriptor table : selection.tables()) {
+            tables.add(table.id());
+            databases.put(
+                    table.databaseId(),
+                    renamed.orElse(catalog.qualifiedName(table).database()));
+        }
+        return new RestorePlan(
+                uri,
+                point.chain().last().folder(),
+                point.time(),
+                unit,
+                context.server().tenant(),
+                databases,
+                tables);
+    }
+
+    private static SqlException refusal(String message, String hint) {
+        return SqlError.of(SqlState.UNCATEGORIZED, message).hint(hint).toException();
+    }
+}

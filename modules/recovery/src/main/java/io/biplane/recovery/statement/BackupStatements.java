@@ -1,0 +1,123 @@
+package io.biplane.recovery.statement;
+
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Timestamp;
+import io.biplane.recovery.backup.BackupJob;
+import io.biplane.recovery.backup.BackupPlanner;
+import io.biplane.recovery.collection.BackupCollection;
+import io.biplane.recovery.format.Counts;
+import io.biplane.recovery.restore.RestoreJob;
+import io.biplane.recovery.restore.RestorePlanner;
+import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.SqlType;
+import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.record.JobRecord;
+
+import java.util.List;
+
+/** Runs BACKUP and RESTORE: starts the job and, unless it is detached, waits for its result. */
+final class BackupStatements {
+    private static final List<ControlReply.Column> DETACHED_COLUMNS =
+            List.of(new ControlReply.Column("job_id", SqlType.INT8));
+
+    /** Source: docs/reference/operations.md §5. */
+    private static final List<ControlReply.Column> COLUMNS = List.of(
+            new ControlReply.Column("job_id", SqlType.INT8),
+            new ControlReply.Column("status", SqlType.STRING),
+            new ControlReply.Column("fraction_completed", SqlType.FLOAT8),
+            new ControlReply.Column("rows", SqlType.INT8),
+            new ControlReply.Column("index_entries", SqlType.INT8),
+            new ControlReply.Column("bytes", SqlType.INT8));
+
+    private final ControlContext context;
+    private final Jobs jobs;
+
+    BackupStatements(ControlContext context) {
+        this.context = context;
+        this.jobs = new Jobs(context);
+    }
+
+    static List<ControlReply.Column> columns(BackupStatement statement) {
+        if (statement instanceof BackupStatement.Backup backup) {
+            return backup.isDetached() ? DETACHED_COLUMNS : COLUMNS;
+        }
+        if (statement instanceof BackupStatement.Restore restore) {
+            return restore.isDetached() ? DETACHED_COLUMNS : COLUMNS;
+        }
+        return statement instanceof BackupStatement.ShowBackups
+                ? BackupListing.PATHS
+                : BackupListing.OBJECTS;
+    }
+
+    Promise<ControlReply> run(BackupStatement statement, RecoveryPort.Session session) {
+        if (statement instanceof BackupStatement.Backup backup) {
+            return backup(backup, session);
+        }
+        if (statement instanceof BackupStatement.Restore restore) {
+            return restore(restore, session);
+        }
+        if (statement instanceof BackupStatement.ShowBackups show) {
+            return BackupCollection.open(show.collection(), context).flatMap(BackupListing::paths);
+        }
+        if (statement instanceof BackupStatement.ShowBackup show) {
+            return BackupCollection.open(show.collection(), context)
+                    .flatMap(collection -> BackupListing.objects(collection, show));
+        }
+        throw InvariantViolation.noCase(statement);
+    }
+
+    private Promise<ControlReply> backup(
+            BackupStatement.Backup statement, RecoveryPort.Session session) {
+        Timestamp end = statement
+                .asOf()
+                .map(session::pastTime)
+                .orElseGet(context.server().clock()::now);
+        BackupPlanner planner = new BackupPlanner(context);
+        long id = jobs.newId();
+        return planner.plan(statement, session.database(), end)
+                .flatMap(planned -> Transactions.run(context.kv(), transaction -> {
+                    planner.create(transaction, id, planned, 0);
+                    return Promise.ready(true);
+                }))
+                .then(created -> jobs.notifyServers())
+                .flatMap(created -> statement.isDetached()
+                        ? Promise.ready(detached(id))
+                        : jobs.await(id).map(job -> result(job, BackupJob.counts(job))));
+    }
+
+    private Promise<ControlReply> restore(
+            BackupStatement.Restore statement, RecoveryPort.Session session) {
+        long id = jobs.newId();
+        // The system's rows hold a new virtual cluster, and the operator's settings.
+        CoordinatorPort.Request refresh =
+                context.server().tenant().isSystem() && statement.targets().isCluster()
+                        ? CoordinatorPort.RefreshSystem.INSTANCE
+                        : CoordinatorPort.RefreshOwn.INSTANCE;
+        return new RestorePlanner(context, statement)
+                .start(id, session.database(), statement.asOf().map(session::anyTime))
+                .then(created -> jobs.notifyServers())
+                .flatMap(created -> statement.isDetached()
+                        ? Promise.ready(detached(id))
+                        : jobs.await(id)
+                                .flatMap(job -> context.coordinator()
+                                        .ask(refresh)
+                                        .map(refreshed -> result(job, RestoreJob.counts(job)))));
+    }
+
+    private static ControlReply detached(long id) {
+        return new ControlReply.Rows(DETACHED_COLUMNS, List.<Object[]>of(new Object[] {id}));
+    }
+
+    private static ControlReply result(JobRecord job, Counts counts) {
+        Object[] row = {
+            job.id(), job.status().word(), 1.0, counts.rows(), counts.indexEntries(), counts.bytes()
+        };
+        return new ControlReply.Rows(COLUMNS, List.<Object[]>of(row));
+    }
+}

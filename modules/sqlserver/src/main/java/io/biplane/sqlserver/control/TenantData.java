@@ -1,0 +1,127 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kv.server.ServiceMode;
+import io.biplane.settings.registry.SettingNames;
+import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.Query;
+import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.record.RowCodec;
+import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.record.TenantRecord;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+
+/**
+ * Virtual clusters as a job of the system cluster reads or fills them. One that is being filled has
+ * the data state {@code add}, and cannot be started.
+ */
+@NullMarked
+public final class TenantData {
+
+    private TenantData() {}
+
+    /** The row of a virtual cluster; fails with 42704, or with 55000 unless its data is ready. */
+    public static Promise<TenantRecord> findReady(KvTransaction transaction, TenantSpec spec) {
+        return find(transaction, spec, DataState.READY);
+    }
+
+    private static Promise<TenantRecord> find(
+            KvTransaction transaction, TenantSpec spec, DataState wanted) {
+        return Transactions.tenants(transaction).map(tenants -> {
+            TenantRecord row = Transactions.find(tenants, spec);
+            if (row.dataState() != wanted) {
+                throw new SqlException(
+                        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                        "tenant \"" + row.name() + "\" (" + row.id().value() + ") is in data state "
+                                + row.dataState().word() + ", not " + wanted.word());
+            }
+            return row;
+        });
+    }
+
+    /** The active version of a virtual cluster that is ready. */
+    public static Promise<ClusterVersion> version(KvTransaction transaction, TenantId id) {
+        return transaction
+                .get(List.of(SystemTables.setting(id, SettingNames.VERSION)))
+                .map(values ->
+                        ClusterVersion.parse(RowCodec.decodeOne(values.get(0).orElseThrow())));
+    }
+
+    /**
+     * Buffers the row of a new virtual cluster in state {@code add}; fails if the name is taken.
+     */
+    public static Promise<TenantId> add(KvTransaction transaction, Query.Name name) {
+        ControlStatement.CreateVirtualCluster create =
+                new ControlStatement.CreateVirtualCluster(false, name);
+        create.check();
+        return Transactions.tenants(transaction).map(tenants -> {
+            TenantId id = TenantStatements.newId(tenants, create).orElseThrow();
+            transaction.insert(
+                    SystemTables.tenant(id),
+                    new TenantRecord(id, name.text(), DataState.ADD, ServiceMode.NONE).encode());
+            return id;
+        });
+    }
+
+    /** Gives a new virtual cluster's span a range of its own. It can be repeated. */
+    public static Promise<Boolean> splitOff(ControlContext context, TenantId id) {
+        Span span = TenantKeys.span(id);
+        return context.ranges()
+                .split(span.end(), Timestamp.ZERO)
+                .flatMap(done ->
+                        context.ranges().split(span.start(), Timestamp.ZERO).map(split -> true));
+    }
+
+    /**
+     * Adds the version to a transaction that has read and rewritten the virtual cluster's own rows.
+     * The state is checked after those reads, so a late writer fails here or at its commit.
+     */
+    public static Promise<Boolean> initialize(
+            ControlContext context, KvTransaction transaction, TenantId id) {
+        return Transactions.run(context.kv(), reads -> findAdded(reads, id)).map(row -> {
+            transaction.put(
+                    SystemTables.setting(id, SettingNames.VERSION),
+                    RowCodec.encode(context.server().storageVersion().toString()));
+            return true;
+        });
+    }
+
+    /** Buffers the change to state {@code ready}; fails if it was dropped meanwhile. */
+    public static Promise<TenantRecord> markReady(KvTransaction transaction, TenantId id) {
+        return findAdded(transaction, id)
+                .then(row -> put(transaction, row.withDataState(DataState.READY)));
+    }
+
+    private static Promise<TenantRecord> findAdded(KvTransaction transaction, TenantId id) {
+        return find(transaction, new TenantSpec.ById(id.value()), DataState.ADD);
+    }
+
+    /** Drops a virtual cluster that never became ready, and clears its data. It can be repeated. */
+    public static Promise<Boolean> abandon(ControlContext context, TenantId id) {
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> Transactions.tenants(transaction)
+                                .then(tenants -> Transactions.lookUp(
+                                                tenants, new TenantSpec.ById(id.value()))
+                                        .ifPresent(row -> put(
+                                                transaction,
+                                                row.withDataState(DataState.DROPPING)))))
+                .flatMap(dropped -> context.bulk().clearTenant(id).map(cleared -> true));
+    }
+
+    private static void put(KvTransaction transaction, TenantRecord row) {
+        transaction.put(SystemTables.tenant(row.id()), row.encode());
+    }
+}
