@@ -16,6 +16,10 @@ import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Protection;
+import io.biplane.kv.config.KvCostModel;
+import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kvserver.evaluate.Latches;
 import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.settings.zone.SpanConfig;
 
@@ -27,7 +31,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Export, ingest, clear and protected timestamps on running nodes. */
 class HistoryTest {
@@ -184,6 +191,78 @@ class HistoryTest {
         ok(new KvRequest.Delete(RECORD));
         cluster.run(SECONDS);
         assertThat(at(kept, new KvRequest.Get(A))).isInstanceOf(BatchReply.BeforeGcThreshold.class);
+    }
+
+    @Test
+    void when_aVirtualClusterProtectsEverything_then_onlyItsOwnKeysAreKept() {
+        List<TenantId> tenants = List.of(new TenantId(3), new TenantId(4), new TenantId(5));
+        TreeMap<Key, SpanConfig> configs = new TreeMap<>();
+        for (TenantId tenant : tenants) {
+            ok(new KvRequest.Split(TenantKeys.prefix(tenant), Timestamp.MAX));
+            configs.put(TenantKeys.prefix(tenant), SpanConfig.of(3, SECONDS));
+        }
+        // The record and the rows lie in different ranges.
+        ok(new KvRequest.Split(TenantKeys.table(tenants.get(0), 104), Timestamp.MAX));
+        Timestamp kept = ok(new KvRequest.Get(A));
+        ok(new KvRequest.Put(
+                Protection.key(tenants.get(0), 1),
+                new Protection(kept, List.of(Keyspace.ALL)).bytes()));
+        ok(new KvRequest.Put(
+                RECORD, new Protection(kept, List.of(TenantKeys.span(tenants.get(2)))).bytes()));
+        cluster.configure(configs).run(5 * SECONDS);
+
+        assertThat(tenants)
+                .<Class<?>>map(tenant -> at(kept, new KvRequest.Get(TenantKeys.table(tenant, 104)))
+                        .getClass())
+                .containsExactly(
+                        BatchReply.Ok.class,
+                        BatchReply.BeforeGcThreshold.class,
+                        BatchReply.Ok.class);
+    }
+
+    @Test
+    void when_aRecordCannotBeRead_then_nothingIsCollected() {
+        Timestamp first = put(A, "a1");
+        put(A, "a2");
+        put(RECORD, "of a later release");
+        ttl(SECONDS);
+        cluster.run(5 * SECONDS);
+        assertThat(export(Timestamp.ZERO, first, false, 999)).isEqualTo("a1");
+    }
+
+    @Test
+    void when_anExportIsUnderWay_then_itWaitsForEarlierWritesAndNoWriteWaitsForIt() {
+        Latches latches = new Latches();
+        Function<KvRequest, Latches.Entered> enter = request -> latches.enter(new BatchRequest(
+                TenantId.SYSTEM,
+                cluster.newTxn(1),
+                Timestamp.ZERO,
+                Timestamp.ZERO,
+                List.of(request)));
+        Latches.Entered earlier = enter.apply(new KvRequest.Delete(A));
+        Latches.Entered export = enter.apply(new KvRequest.Export(ALL, Timestamp.ZERO, false, 1));
+        assertThat(export.granted()).isFalse();
+        assertThat(enter.apply(new KvRequest.Delete(B)).granted()).isTrue();
+        assertThat(latches.release(earlier.ticket())).containsExactly(export.ticket());
+    }
+
+    @Test
+    void when_anExportReadsMoreKeys_then_itCostsMoreEvenIfNoneHasChanged() {
+        List<KeyVersion> rows = IntStream.range(0, 99)
+                .mapToObj(row -> version(KvCluster.key(0, row), Timestamp.ZERO, "v"))
+                .toList();
+        Timestamp written = ok(new KvRequest.Ingest(rows, false));
+        BatchRequest batch = new BatchRequest(
+                TenantId.SYSTEM,
+                cluster.newTxn(1),
+                written,
+                written,
+                List.of(new KvRequest.Export(ALL, written, false, 999)));
+        BatchReply reply = cluster.ask(1, batch);
+        KvCostModel costs = KvCostModel.defaults();
+        assertThat(response(reply, KvResponse.Versions.class).versions()).isEmpty();
+        assertThat(costs.evaluationNanos(batch, reply))
+                .isEqualTo(costs.readNanos() + rows.size() * costs.rowNanos());
     }
 
     @Test

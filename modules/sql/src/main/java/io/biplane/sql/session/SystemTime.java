@@ -7,9 +7,9 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.TimestampText;
+import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextStyle;
 import io.biplane.sql.types.time.Interval;
-import io.biplane.sql.types.time.IntervalKind;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +19,6 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -67,33 +66,28 @@ public final class SystemTime {
         return at;
     }
 
+    /** A number, timestamp or interval means the same as its text. */
     private static Timestamp convert(Object value, Kind kind, Timestamp now, TextStyle style) {
-        if (value instanceof String text) {
-            for (Kind form : List.of(Kind.DECIMAL, Kind.TIMESTAMPTZ, IntervalKind.INTERVAL)) {
-                Optional<Object> parsed = parse(text, form, style);
-                if (parsed.isPresent()) {
-                    return convert(parsed.get(), form, now, style);
-                }
-            }
-            throw invalid("value is neither timestamp, decimal, nor interval");
+        if (value == Null.NULL) {
+            throw invalid("expected timestamp, decimal, or interval, got NULL");
         }
-        if (value instanceof BigDecimal decimal) {
-            BigDecimal wall = decimal.setScale(0, RoundingMode.FLOOR);
-            BigDecimal logical = decimal.subtract(wall).movePointRight(LOGICAL_DIGITS);
+        String text = kind.format(value);
+        Optional<Object> decimal = parse(text, Kind.DECIMAL, style);
+        if (decimal.isPresent()) {
+            BigDecimal nanos = (BigDecimal) decimal.get();
+            BigDecimal wall = nanos.setScale(0, RoundingMode.FLOOR);
+            BigDecimal logical = nanos.subtract(wall).movePointRight(LOGICAL_DIGITS);
             return new Timestamp(wall.longValueExact(), logical.intValueExact());
         }
-        if (value instanceof Interval interval) {
-            return plus(now, interval);
-        }
-        if (value instanceof Long micros && (kind == Kind.TIMESTAMP || kind == Kind.TIMESTAMPTZ)) {
+        Optional<Object> micros = parse(text, Kind.TIMESTAMPTZ, style);
+        if (micros.isPresent()) {
             return Timestamp.of(Math.multiplyExact(
-                    Math.addExact(micros, TimestampText.EPOCH_MICROS), NANOS_PER_MICRO));
+                    Math.addExact((Long) micros.get(), TimestampText.EPOCH_MICROS),
+                    NANOS_PER_MICRO));
         }
-        if (value instanceof Long nanos && (kind == Kind.INT8 || kind == Kind.INT4)) {
-            return Timestamp.of(nanos);
-        }
-        throw invalid("expected timestamp, decimal, or interval, got "
-                + (value == Null.NULL ? "NULL" : kind.sqlName()));
+        return parse(text, Types.named("interval").orElseThrow(), style)
+                .map(interval -> plus(now, (Interval) interval))
+                .orElseThrow(() -> invalid("value is neither timestamp, decimal, nor interval"));
     }
 
     private static Optional<Object> parse(String text, Kind form, TextStyle style) {

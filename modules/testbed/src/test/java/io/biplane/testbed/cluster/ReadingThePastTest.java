@@ -182,7 +182,7 @@ class ReadingThePastTest {
             {select + "'9999-01-01'", "out of range"},
             {select + "'-100000000 years'", "out of range"},
             {select + "1.5", "out of range"},
-            {select + "true", "got bool"},
+            {select + "true", "neither timestamp, decimal, nor interval"},
             {select + "NULL", "got NULL"},
             {select + "k", "42703"},
             {select + "max(1)", "42803"},
@@ -244,6 +244,19 @@ class ReadingThePastTest {
         assertThat(run(FINGERPRINTS + "TABLE t")).isNotEqualTo(before);
         run("BEGIN" + then);
         assertThat(run(FINGERPRINTS + "TABLE t")).isEqualTo(before);
+    }
+
+    @Test
+    void when_theLeaseholderDies_then_aFingerprintIsFinishedByTheNext() {
+        String before = run(FINGERPRINTS + "TABLE t");
+        run("ALTER RANGE " + run("SHOW RANGES FROM TABLE t").split(" ")[2]
+                + " RELOCATE LEASE TO 2");
+        main.send(FINGERPRINTS + "TABLE t");
+        int replies = main.replies.size();
+        test.sim.host("n2").kill();
+        test.runUntil(() -> main.replies.size() > replies, 30);
+        assertThat(main.replies.get(replies).result().rows().get(0).value(1))
+                .isEqualTo(before.split(" ")[1]);
     }
 
     @Test
