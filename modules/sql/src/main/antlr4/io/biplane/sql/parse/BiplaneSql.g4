@@ -34,6 +34,7 @@ statement
     | backup
     | restore
     | showBackups
+    | jobStatement
     | transaction
     | virtualCluster
     | clusterSetting
@@ -75,7 +76,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -91,7 +92,7 @@ tablePrimary
     | LATERAL? LPAREN select RPAREN tableAlias?
     | LATERAL? functionCall (WITH ORDINALITY)? tableAlias?
     | LPAREN tableRef RPAREN
-    | LBRACKET SHOW variable RBRACKET tableAlias?
+    | LBRACKET (showJobs | SHOW variable) RBRACKET tableAlias?
     ;
 
 tableAlias : (AS name | bareAlias) aliasColumns? ;
@@ -248,6 +249,18 @@ backupOptions
     ;
 
 backupOption : name (EQ settingValue)? ;
+// ---- jobs ----
+
+/** COMPLETE is matched as a name. */
+jobStatement
+    : showJobs
+    | SHOW (JOB WHEN name expr | JOBS WHEN name select)
+    | (PAUSE | RESUME | CANCEL) (JOB expr | JOBS select)
+    ;
+
+showJobs : SHOW (JOB expr | JOBS select?) ;
+
+jobWord : JOB | JOBS | PAUSE | RESUME | CANCEL ;
 
 // ---- session ----
 
@@ -473,6 +486,7 @@ nonReserved
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
     | BACKUP | BACKUPS | RESTORE
+    | jobWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
     | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
     ;
@@ -484,6 +498,7 @@ BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
+JOB : 'job' ; JOBS : 'jobs' ; PAUSE : 'pause' ; RESUME : 'resume' ; CANCEL : 'cancel' ;
 ABORT : 'abort' ; ALL : 'all' ; ALTER : 'alter' ; ANALYZE : 'analyze' ; AND : 'and' ;
 ANY : 'any' ; ARRAY : 'array' ; AS : 'as' ; ASC : 'asc' ;
 BEGIN : 'begin' ; BETWEEN : 'between' ; BOTH : 'both' ; BY : 'by' ; CASCADE : 'cascade' ; CASE : 'case' ;

@@ -83,6 +83,16 @@ public interface ControlPlane {
                 .toException();
     }
 
+    /** The session's access to jobs. By default there are none, and this throws 0A000. */
+    default JobPort jobs() {
+        throw SqlError.unsupported("a statement on jobs without a cluster", "Connect to a node.", 0)
+                .toException();
+    }
+
+    default DroppedData droppedData() {
+        return DroppedData.KEPT;
+    }
+
     /** Whether {@code span} lies in one range. By default it does. */
     default Promise<Boolean> isInOneRange(Span span) {
         return Promise.ready(true);

@@ -14,6 +14,7 @@ public sealed interface Statement
                 Statement.Schema,
                 Statement.Session,
                 ControlStatement,
+                JobStatement,
                 RangeStatement,
                 RecoveryStatement {
     /** Statements that are bound against the catalog and planned. */

@@ -7,6 +7,7 @@ import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * Runs CREATE DATABASE, DROP DATABASE and SHOW DATABASES. The changes read all descriptors, so they
@@ -70,9 +72,9 @@ final class DatabaseStatements {
         if (session.isSafeUpdates() && drop.name().text().equals(session.database())) {
             throw unsafe("DROP DATABASE on current database");
         }
-        return store.load(transaction).map(catalog -> {
+        return store.load(transaction).flatMap(catalog -> {
             if (drop.isIfExists() && catalog.database(drop.name().text()).isEmpty()) {
-                return drop.tag();
+                return Promise.ready(drop.tag());
             }
             DatabaseDescriptor database = TableNames.database(catalog, drop.name());
             if (database.equals(DatabaseDescriptor.SYSTEM)) {
@@ -85,10 +87,12 @@ final class DatabaseStatements {
             if (!tables.isEmpty()) {
                 checkMayCascade(drop, session);
             }
-            tables.forEach(
-                    table -> store.drop(transaction, table.id(), catalog.qualifiedName(table)));
-            store.dropDatabase(transaction, database);
-            return drop.tag();
+            TreeMap<Long, QualifiedName> names = new TreeMap<>();
+            tables.forEach(table -> names.put(table.id(), catalog.qualifiedName(table)));
+            return store.drop(transaction, names, session.dropped()).map(done -> {
+                store.dropDatabase(transaction, database);
+                return drop.tag();
+            });
         });
     }
 

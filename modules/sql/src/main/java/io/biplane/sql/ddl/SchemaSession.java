@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.style.TextSettings;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
  * @param isInOneRange whether a table and all its indexes share a range
+ * @param dropped clears the rows of dropped tables later
  */
 @NullMarked
 public record SchemaSession(
@@ -28,4 +30,5 @@ public record SchemaSession(
         boolean isSafeUpdates,
         List<String> searchPath,
         Supplier<Promise<?>> leaseWait,
-        Function<TableDescriptor, Promise<Boolean>> isInOneRange) {}
+        Function<TableDescriptor, Promise<Boolean>> isInOneRange,
+        DroppedData dropped) {}

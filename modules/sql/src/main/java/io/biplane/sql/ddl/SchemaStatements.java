@@ -1,6 +1,7 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -119,7 +121,8 @@ public final class SchemaStatements {
      *     found it whole before
      * @param known version of the table that all servers know, or a later one
      */
-    public Promise<Finishing> finish(boolean isWhole, long known, KvTransaction transaction) {
+    public Promise<Finishing> finish(
+            boolean isWhole, long known, KvTransaction transaction, DroppedData dropped) {
         IndexStatements.HalfDone half = indexes.halfDone().orElseThrow();
         Finishing usual = new Finishing(isWhole ? Finish.DONE : Finish.LACKED_ROWS, known);
         return store.load(transaction).map(catalog -> {
@@ -148,6 +151,7 @@ public final class SchemaStatements {
                 store.change(transaction, table.get().replacing(index.get().readable(true)));
             } else if (table.get().version() == known) {
                 store.change(transaction, table.get().without(index.get().name()));
+                dropped.index(transaction, table.get(), index.get());
             } else {
                 // A version in between may have had it readable.
                 return new Finishing(Finish.HALF_DONE, table.get().version());
@@ -178,7 +182,7 @@ public final class SchemaStatements {
             return create(create, transaction, session);
         }
         if (statement instanceof Statement.DropTable drop) {
-            return drop(drop, 0, transaction, session.database());
+            return drop(drop, 0, transaction, session);
         }
         if (statement instanceof Statement.CreateDatabase create) {
             return new DatabaseStatements(store).create(create, transaction);
@@ -234,12 +238,12 @@ public final class SchemaStatements {
     }
 
     private Promise<String> drop(
-            Statement.DropTable drop, int index, KvTransaction transaction, String database) {
+            Statement.DropTable drop, int index, KvTransaction transaction, SchemaSession session) {
         if (index == drop.names().size()) {
             return Promise.ready("DROP TABLE");
         }
         TableName name = drop.names().get(index);
-        QualifiedName qualified = TableNames.qualify(name, database);
+        QualifiedName qualified = TableNames.qualify(name, session.database());
         return store.name(transaction, qualified).flatMap(entry -> {
             Optional<Long> id = entry.tableId();
             if (id.isEmpty() && !drop.isIfExists()) {
@@ -247,8 +251,10 @@ public final class SchemaStatements {
                         ? TableNames.undefined(name)
                         : TableNames.inUnknownDatabase(name, qualified.database());
             }
-            id.ifPresent(found -> store.drop(transaction, found, qualified));
-            return drop(drop, index + 1, transaction, database);
+            TreeMap<Long, QualifiedName> found = new TreeMap<>();
+            id.ifPresent(table -> found.put(table, qualified));
+            return store.drop(transaction, found, session.dropped())
+                    .flatMap(done -> drop(drop, index + 1, transaction, session));
         });
     }
 

@@ -252,6 +252,13 @@ final class QueryBuilder {
                     alias,
                     Names.position(context));
         }
+        if (context.showJobs() != null) {
+            return new Query.Derived(
+                    new JobBuilder(exprs, context).shown(context.showJobs()),
+                    false,
+                    alias,
+                    Names.position(context));
+        }
         if (context.variable() != null) {
             return variable(Names.dotted(context.variable()), alias);
         }

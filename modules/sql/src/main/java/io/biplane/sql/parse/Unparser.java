@@ -4,6 +4,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
@@ -66,6 +67,9 @@ public final class Unparser {
         }
         if (statement instanceof BackupStatement backup) {
             return BackupUnparser.unparse(backup);
+        }
+        if (statement instanceof JobStatement jobs) {
+            return jobs.tag() + " " + QueryUnparser.unparse(jobs.ids());
         }
         if (statement instanceof RangeStatement ranges) {
             return RangeUnparser.unparse(ranges);

@@ -116,14 +116,14 @@ final class UnsupportedStatements {
             new Group("SHOW CREATE TABLE has them.", "show indexes"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",
-                    "cancel",
+                    "cancel queries",
+                    "cancel query",
+                    "cancel session",
+                    "cancel sessions",
                     "comment",
                     "create changefeed",
                     "create function",
                     "create schedule",
-                    "pause",
-                    "resume",
-                    "show jobs",
                     "show range",
                     "show sessions"));
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -125,6 +126,22 @@ public final class CatalogTables {
     /** The same for one that asks for variables. */
     public static TableDescriptor settings() {
         return find(CATALOG_SCHEMA, "pg_settings").orElseThrow();
+    }
+
+    /** {@code crdb_internal.jobs}, whose rows are read from the cluster before a statement runs. */
+    public static TableDescriptor jobs() {
+        return find(COCKROACH_SCHEMA, "jobs").orElseThrow();
+    }
+
+    /** Rows of a table's visible columns, with its {@code tableoid} added. */
+    public static List<Object[]> withTableOid(TableDescriptor table, List<Object[]> rows) {
+        return rows.stream()
+                .map(row -> {
+                    Object[] whole = Arrays.copyOf(row, row.length + 1);
+                    whole[row.length] = of(table).oid();
+                    return whole;
+                })
+                .toList();
     }
 
     static SystemTable of(TableDescriptor table) {

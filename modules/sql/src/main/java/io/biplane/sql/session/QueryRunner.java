@@ -2,6 +2,7 @@ package io.biplane.sql.session;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
+import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -23,6 +24,7 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.flow.FlowPort;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.operator.PlanExecutor;
+import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.plan.Distribution;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.plan.PlanStatistics;
@@ -44,6 +46,7 @@ final class QueryRunner {
     private final TenantSql server;
     private final KvConnection connection;
     private final FlowPort flows;
+    private final ControlPlane controlPlane;
     private final TransactionScope transaction;
     private final SessionVariables variables;
     private final PlanSource plans;
@@ -62,6 +65,7 @@ final class QueryRunner {
         this.server = server;
         this.connection = ports.kv();
         this.flows = ports.flows();
+        this.controlPlane = ports.controlPlane();
         this.bounds = bounds;
         this.transaction = transaction;
         this.variables = view.sessionVariables();
@@ -188,9 +192,19 @@ final class QueryRunner {
         return compiled.need() == SessionNeed.CATALOG
                 ? plans.newestCatalog(ownCatalog, work).flatMap(catalog -> {
                     view.use(catalog);
-                    return run.get();
+                    return fetch(compiled.plan()).flatMap(done -> run.get());
                 })
                 : run.get();
+    }
+
+    /** Reads the system tables of the plan whose rows are stored in the cluster. */
+    private Promise<?> fetch(PhysicalPlan plan) {
+        TableDescriptor jobs = CatalogTables.jobs();
+        return plan.tables().stream().anyMatch(table -> table.id() == jobs.id())
+                ? bounds.cancellation()
+                        .orCancelled(controlPlane.jobs().jobs())
+                        .then(rows -> view.use(jobs, rows))
+                : Promise.ready(true);
     }
 
     /** Who would work on which parts of a query, and what they would be sent; one line each. */

@@ -76,7 +76,8 @@ final class SchemaRunner {
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
                 table -> bounds.cancellation()
                         .orCancelled(controlPlane.isInOneRange(
-                                KeyEncoding.tableSpan(server.tenantPrefix(), table.id()))));
+                                KeyEncoding.tableSpan(server.tenantPrefix(), table.id()))),
+                controlPlane.droppedData());
     }
 
     Promise<StatementResult> run(Statement.Schema statement, WorkCounters work) {
@@ -219,7 +220,7 @@ final class SchemaRunner {
     private Promise<Finishing> finish(
             SchemaStatements statements, boolean isWhole, long known, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
-        return commitAfter(statements.finish(isWhole, known, kv), kv)
+        return commitAfter(statements.finish(isWhole, known, kv, controlPlane.droppedData()), kv)
                 .recover(error -> mayRetryToFinish(number, error)
                         ? finish(statements, isWhole, known, number + 1)
                         : Promise.failed(error));

@@ -6,6 +6,7 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.pgcatalog.SystemCatalog;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * One session as its own statements see it. State: the system catalogs over the newest snapshot
@@ -39,6 +41,12 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     /** The transaction in which the present statement runs a plan. */
     private Optional<KvTransaction> running = Optional.empty();
+
+    /**
+     * The rows that the running statement has read from the cluster, by the id of their system
+     * table.
+     */
+    private final TreeMap<Long, List<Object[]>> fetched = new TreeMap<>();
 
     SessionContext(
             TenantSql server,
@@ -59,6 +67,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     /** Reads the clock for the statement that begins. */
     void beginStatement() {
         statementStartMicros = nowMicros();
+        fetched.clear();
         running = Optional.empty();
     }
 
@@ -90,6 +99,11 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
         return Evaluator.of(scalar).evaluate(new Object[0], context);
     }
 
+    /** The running statement has read the rows of a system table from the cluster. */
+    void use(TableDescriptor table, List<Object[]> rows) {
+        fetched.put(table.id(), CatalogTables.withTableOid(table, rows));
+    }
+
     /** The system catalogs of the current database. */
     private SystemCatalog catalog() {
         if (catalog.isEmpty()) {
@@ -114,6 +128,10 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     @Override
     public List<Object[]> rows(TableDescriptor table) {
+        List<Object[]> read = fetched.get(table.id());
+        if (read != null) {
+            return read;
+        }
         SystemCatalog current = catalog();
         if (table.databaseId() == TableDescriptor.NO_DATABASE) {
             return current.rows(table);

@@ -3,6 +3,7 @@ package io.biplane.sql.session;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
@@ -452,6 +453,7 @@ public final class SqlSession {
         }
         if (statement instanceof Statement.CreateIndex
                 || statement instanceof Statement.DropIndex
+                || statement instanceof JobStatement
                 || statement instanceof RangeStatement range && range.isChange()
                 || statement instanceof RecoveryStatement recovery && recovery.isChange()) {
             transaction.endIfUntouched();

@@ -8,6 +8,7 @@ import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
+import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
@@ -107,6 +108,14 @@ final class StatementRunner {
                     points -> queries.run(request(points, prepared), parameters, work),
                     work);
         }
+        if (statement instanceof JobStatement jobs) {
+            if (!(jobs instanceof JobStatement.AwaitJobs)) {
+                checkAlone(jobs.tag());
+            }
+            JobStatementRunner runner = new JobStatementRunner(controlPlane.jobs(), bounds);
+            return queries.run(request(jobs.ids(), prepared), parameters, work)
+                    .flatMap(ids -> runner.run(jobs, ids, work));
+        }
         if (!parameters.isEmpty()) {
             throw new SqlException(
                     SqlState.UNDEFINED_PARAMETER, "this statement takes no arguments");
@@ -145,6 +154,7 @@ final class StatementRunner {
                 prepared.declared(),
                 variables.textSettings(),
                 prepared.parsed().statement() instanceof Statement.Explain
+                                || prepared.parsed().statement() instanceof JobStatement
                                 || statement instanceof Statement.SplitPoints
                         ? List.of()
                         : prepared.description().columns(),
@@ -319,6 +329,11 @@ final class StatementRunner {
         if (statement instanceof RecoveryStatement recovery) {
             return Promise.ready(new StatementDescription(
                     List.of(), columns(controlPlane.recovery().columns(recovery))));
+        }
+        if (statement instanceof JobStatement jobs) {
+            return plans.plan(request(jobs.ids(), prepared), transaction.changedCatalog(), work)
+                    .map(compiled -> new StatementDescription(
+                            compiled.plan().parameterTypes(), JobStatementRunner.columns(jobs)));
         }
         if (!(statement instanceof Statement.Plannable plannable)) {
             return Promise.ready(StatementDescription.EMPTY);

@@ -122,6 +122,11 @@ class RoundTripTest {
                                 "DROP VIRTUAL CLUSTER IF EXISTS 'x' IMMEDIATE",
                                 "SET a.b = 'x', \"Y\"",
                                 "SHOW ALL CLUSTER SETTINGS",
+                                "SHOW JOBS",
+                                "SHOW JOB WHEN COMPLETE 1 + 2",
+                                "SHOW JOBS VALUES (1), (2)",
+                                "CANCEL JOB $1",
+                                "PAUSE JOBS (SELECT job_id job FROM [SHOW JOBS] j)",
                                 "EXECUTE p (1, 'x', NULL)",
                                 "DEALLOCATE ALL")
                         .get(random.nextInt(8));

@@ -16,7 +16,10 @@ import io.biplane.sqlserver.transaction.KvPort;
 import org.jspecify.annotations.NullMarked;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Creates the jobs of a virtual cluster, and waits for them. Any of its servers may run them. */
 @NullMarked
@@ -48,6 +51,15 @@ public final class Jobs {
 
     public JobTable table() {
         return table;
+    }
+
+    /** All jobs, by id. */
+    public Promise<List<JobRecord>> all(KvTransaction transaction) {
+        return Transactions.scan(
+                        transaction, JobTable.span(context.server().tenant()), new ArrayList<>())
+                .map(rows -> rows.stream()
+                        .map(row -> table.read(row.key(), row.value()))
+                        .toList());
     }
 
     /** An id for a job or a schedule. */
@@ -99,7 +111,7 @@ public final class Jobs {
 
     /** The job once it has succeeded. Fails if it fails, is canceled or is paused. */
     public Promise<JobRecord> await(long id) {
-        return awaitInactive(id).then(job -> {
+        return await(id, status -> !status.isActive()).then(job -> {
             if (job.status() == JobStatus.PAUSED) {
                 throw SqlError.of(
                                 SqlState.UNCATEGORIZED,
@@ -113,22 +125,22 @@ public final class Jobs {
         });
     }
 
-    /** The job once it has finished or is paused. */
-    Promise<JobRecord> awaitInactive(long id) {
-        return poll(id, context.server().services().monotonicNanos());
+    /** The job once it has a wanted status. */
+    Promise<JobRecord> await(long id, Predicate<JobStatus> isWanted) {
+        return poll(id, isWanted, context.server().services().monotonicNanos());
     }
 
-    private Promise<JobRecord> poll(long id, long sinceNanos) {
+    private Promise<JobRecord> poll(long id, Predicate<JobStatus> isWanted, long sinceNanos) {
         return Transactions.run(context.kv(), transaction -> table.get(transaction, id))
                 .map(Optional::of)
                 .recover(error -> isTransient(error)
                         ? Promise.ready(Optional.empty())
                         : Promise.failed(error))
-                .flatMap(job -> job.isPresent() && !job.get().status().isActive()
+                .flatMap(job -> job.isPresent() && isWanted.test(job.get().status())
                         ? Promise.ready(job.get())
                         : context.timers()
                                 .sleep(pollDelay(sinceNanos))
-                                .flatMap(woken -> poll(id, sinceNanos)));
+                                .flatMap(woken -> poll(id, isWanted, sinceNanos)));
     }
 
     private Duration pollDelay(long sinceNanos) {

@@ -3,7 +3,9 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.admin.FingerprintPort;
+import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.admin.ZonePort;
@@ -97,6 +99,16 @@ public final class NodeControlPlane
     }
 
     @Override
+    public JobPort jobs() {
+        return new JobStatements(context, this::isAdmin);
+    }
+
+    @Override
+    public DroppedData droppedData() {
+        return new GcJobs(context);
+    }
+
+    @Override
     public Promise<Boolean> isInOneRange(Span span) {
         return context.ranges().descriptors(span).map(ranges -> ranges.size() == 1);
     }
@@ -117,15 +129,21 @@ public final class NodeControlPlane
         return user.equals(UserRecord.ROOT) || user.equals(ControlContext.NODE_USER);
     }
 
-    /** The one place that decides which user may make which: members of admin, all. */
-    @Override
-    public Promise<Boolean> checkAdmin(String tag) {
+    private Promise<Boolean> isAdmin() {
         if (isTrusted(context.user())) {
             return Promise.ready(true);
         }
         return UserDirectory.read(context.kv(), context.server().tenant()).map(users -> {
             UserRecord user = users.get(context.user());
-            if (user == null || !user.isAdmin()) {
+            return user != null && user.isAdmin();
+        });
+    }
+
+    /** The one place that decides which user may make which: members of admin, all. */
+    @Override
+    public Promise<Boolean> checkAdmin(String tag) {
+        return isAdmin().map(isAdmin -> {
+            if (!isAdmin) {
                 throw new SqlException(
                         SqlState.INSUFFICIENT_PRIVILEGE,
                         "only members of role admin may run " + tag);

@@ -17,6 +17,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.record.DroppedObject;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
@@ -164,30 +165,40 @@ final class TenantStatements {
 
     static Promise<ControlReply> drop(
             ControlContext context, ControlStatement.DropVirtualCluster statement) {
-        if (statement.isImmediate()) {
-            return Promise.failed(SqlError.unsupported(
-                    "DROP VIRTUAL CLUSTER … IMMEDIATE", "Leave IMMEDIATE out.", 0));
-        }
+
         if (!CAN_DROP.in(context.server().settings())) {
             return Promise.failed(SqlError.of(
                     SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
                     "DROP VIRTUAL CLUSTER is disabled by cluster setting " + CAN_DROP));
         }
+        Jobs jobs = new Jobs(context);
         return Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
-                                .map(tenants -> drop(transaction, tenants, statement)))
-                .flatMap(dropped ->
-                        Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
+                                .map(tenants -> drop(transaction, jobs, tenants, statement)))
+                .flatMap(job -> Transactions.published(
+                                context, CoordinatorPort.RefreshSystem.INSTANCE)
+                        .flatMap(done -> {
+                            if (job.isEmpty() || !statement.isImmediate()) {
+                                return Promise.ready(done);
+                            }
+                            jobs.notifyServers();
+                            return jobs.await(job.get()).map(cleared -> done);
+                        }));
     }
 
-    private static Boolean drop(
+    /**
+     * Returns the job that clears the data. The row stays for good, so that its id is not used
+     * again.
+     */
+    private static Optional<Long> drop(
             KvTransaction transaction,
+            Jobs jobs,
             List<TenantRecord> tenants,
             ControlStatement.DropVirtualCluster statement) {
         Optional<TenantRecord> found = Transactions.lookUp(tenants, statement.target());
         if (found.isEmpty() && statement.isIfExists()) {
-            return false;
+            return Optional.empty();
         }
         TenantRecord tenant = Transactions.find(tenants, statement.target());
         if (tenant.dataState() == DataState.DROPPING) {
@@ -203,7 +214,13 @@ final class TenantStatements {
         transaction.put(
                 SystemTables.tenant(tenant.id()),
                 tenant.withDataState(DataState.DROPPING).encode());
-        return true;
+        long job = jobs.newId();
+        jobs.create(
+                transaction,
+                job,
+                new DroppedObject(tenant.id(), 0, 0, statement.isImmediate())
+                        .job("tenant " + tenant.id().value()));
+        return Optional.of(job);
     }
 
     static Promise<ControlReply> rename(

@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -119,8 +120,23 @@ final class ZoneStatements implements ZonePort {
                             }
                             ZoneTree after = before.with(zone, next.apply(before));
                             ZoneRules.checkChange(before, after, zone, context.server());
-                            table.write(transaction, stored, after.zones());
+                            table.write(transaction, stored, after.rows());
                         })));
+    }
+
+    /** Keeps the fields of tables that are about to be dropped, so that their TTL still holds. */
+    Promise<?> keepForDropped(KvTransaction transaction, Collection<Long> tables) {
+        return stored(transaction)
+                .flatMap(stored -> stored.isEmpty()
+                        ? Promise.ready(true)
+                        : catalog(transaction).map(catalog -> {
+                            ZoneTree tree = new ZoneTree(catalog, stored);
+                            TreeMap<ZoneId, ZoneConfig> kept = new TreeMap<>();
+                            tables.forEach(
+                                    id -> kept.put(ZoneTree.ofDropped(id), tree.ownFields(id)));
+                            table.write(transaction, new TreeMap<>(), kept);
+                            return true;
+                        }));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.job;
 
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.record.JobProgress;
 
 import java.util.function.Function;
 
@@ -22,5 +23,5 @@ public sealed interface JobEnd {
     }
 
     /** The job gives up its claim, and any server resumes it at that time of the hybrid clock. */
-    record Suspended(long untilNanos, String runningStatus) implements JobEnd {}
+    record Suspended(long untilNanos, JobProgress progress) implements JobEnd {}
 }

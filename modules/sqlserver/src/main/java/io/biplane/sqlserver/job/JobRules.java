@@ -32,7 +32,9 @@ final class JobRules {
         }
         long delayNanos = RETRY_DELAY_MIN.toNanos() << Math.min(job.failures(), DOUBLINGS_MAX);
         return job.suspended(
-                nowNanos + delayNanos, "retrying after: " + error.message(), job.failures() + 1);
+                nowNanos + delayNanos,
+                job.progress().withRunningStatus("retrying after: " + error.message()),
+                job.failures() + 1);
     }
 
     /** An active job on which no attempt is at work, after {@code node} has taken it. */

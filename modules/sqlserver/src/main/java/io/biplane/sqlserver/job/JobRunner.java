@@ -123,8 +123,7 @@ public final class JobRunner extends AbstractBehavior<JobRunner.Command> {
         if (end instanceof JobEnd.Suspended suspended) {
             return job.write(
                     transaction -> Promise.ready(true),
-                    (row, done) ->
-                            row.suspended(suspended.untilNanos(), suspended.runningStatus(), 0));
+                    (row, done) -> row.suspended(suspended.untilNanos(), suspended.progress(), 0));
         }
         JobEnd.Succeeded succeeded = (JobEnd.Succeeded) end;
         return job.write(

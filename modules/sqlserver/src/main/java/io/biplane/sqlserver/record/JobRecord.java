@@ -88,7 +88,7 @@ public record JobRecord(
     }
 
     /** The job without a coordinator until a time. */
-    public JobRecord suspended(long untilNanos, String runningStatus, int failuresInARow) {
+    public JobRecord suspended(long untilNanos, JobProgress last, int failuresInARow) {
         return new JobRecord(
                 id,
                 spec,
@@ -96,7 +96,7 @@ public record JobRecord(
                 createdAtNanos,
                 modifiedAtNanos,
                 status,
-                progress.withRunningStatus(runningStatus),
+                last,
                 error,
                 claim.released(),
                 untilNanos,

@@ -80,6 +80,10 @@ public final class ZoneTable {
         });
     }
 
+    public void delete(KvTransaction transaction, ZoneId zone) {
+        transaction.delete(stored.key(row(zone, ZoneConfig.EMPTY)));
+    }
+
     private static Object[] row(ZoneId zone, ZoneConfig config) {
         return new Object[] {zone.object(), zone.index(), Bytes.wrap(config.bytes())};
     }

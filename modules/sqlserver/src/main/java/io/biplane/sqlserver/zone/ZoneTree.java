@@ -18,21 +18,47 @@ import io.biplane.sql.types.KeyEncoding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The zones of one virtual cluster, over one snapshot of its catalog. Immutable. */
 public final class ZoneTree {
+    /** In place of an index id: the row holds the fields that a dropped table had. */
+    private static final long DROPPED = -1;
+
     private final CatalogSnapshot catalog;
     private final SortedMap<ZoneId, ZoneConfig> zones = new TreeMap<>();
+
+    /** By {@link #ofDropped}. They govern the data of dropped tables until it is cleared. */
+    private final SortedMap<ZoneId, ZoneConfig> dropped = new TreeMap<>();
 
     /** @param stored may lack the default zone, and may have zones of dropped objects */
     public ZoneTree(CatalogSnapshot catalog, SortedMap<ZoneId, ZoneConfig> stored) {
         this.catalog = catalog;
         zones.put(ZoneId.DEFAULT, ZoneConfig.EMPTY);
         zones.putAll(stored);
+        dropped.putAll(stored);
+        dropped.keySet().removeIf(zone -> zone.index() != DROPPED);
         zones.keySet().removeIf(zone -> !exists(zone));
+    }
+
+    /** The row that is kept for a dropped table until its data is cleared. */
+    public static ZoneId ofDropped(long table) {
+        return new ZoneId(table, DROPPED);
+    }
+
+    /** The fields that a table has from zones below the default one. */
+    public ZoneConfig ownFields(long table) {
+        return with(ZoneId.DEFAULT, Optional.empty()).resolved(rowsOf(table));
+    }
+
+    /** The rows to store: {@link #zones}, and those of dropped tables. */
+    public SortedMap<ZoneId, ZoneConfig> rows() {
+        TreeMap<ZoneId, ZoneConfig> rows = new TreeMap<>(zones);
+        rows.putAll(dropped);
+        return rows;
     }
 
     /** The default zone, and those of the objects that exist. */
@@ -42,7 +68,7 @@ public final class ZoneTree {
 
     /** This tree with a zone set, or without it. */
     public ZoneTree with(ZoneId zone, Optional<ZoneConfig> config) {
-        TreeMap<ZoneId, ZoneConfig> next = new TreeMap<>(zones);
+        SortedMap<ZoneId, ZoneConfig> next = rows();
         config.ifPresentOrElse(own -> next.put(zone, own), () -> next.remove(zone));
         return new ZoneTree(catalog, next);
     }
@@ -118,7 +144,7 @@ public final class ZoneTree {
 
     /**
      * The span config records, by the first key that they apply to. Neighbouring tables with equal
-     * zones share one, so that they stay in one range; ids of dropped tables go with the table
+     * zones share one, so that they stay in one range; ids of cleared tables go with the table
      * before them.
      */
     public SortedMap<Key, ZoneConfig> records(TenantId tenant) {
@@ -129,6 +155,11 @@ public final class ZoneTree {
         for (TableDescriptor table : catalog.tables()) {
             starts.put(TenantKeys.table(tenant, table.id()), resolved(rowsOf(table.id())));
             nextId = table.id() + 1;
+        }
+        for (Map.Entry<ZoneId, ZoneConfig> row : dropped.entrySet()) {
+            starts.put(
+                    TenantKeys.table(tenant, row.getKey().object()), fallback.with(row.getValue()));
+            nextId = Math.max(nextId, row.getKey().object() + 1);
         }
         starts.put(TenantKeys.table(tenant, nextId), fallback);
         TreeMap<Key, ZoneConfig> records = new TreeMap<>();

@@ -51,7 +51,7 @@ final class TestClient {
     }
 
     @TraceName("test-client.dial")
-    private record Dial(String node, String virtualCluster, String user) {}
+    private record Dial(String node, String virtualCluster, String user, String password) {}
 
     private record Check(String node, String virtualCluster) {}
 
@@ -65,7 +65,7 @@ final class TestClient {
                                     new ConnectProtocol.Connect(
                                             dial.virtualCluster(),
                                             dial.user(),
-                                            "",
+                                            dial.password(),
                                             services.hostName(),
                                             context.getSelf().unsafeUpcast(),
                                             context.getSelf().unsafeUpcast()));
@@ -122,15 +122,20 @@ final class TestClient {
     }
 
     ConnectProtocol.ConnectReply connect(String node, String virtualCluster, String user) {
+        return connect(node, virtualCluster, user, "");
+    }
+
+    ConnectProtocol.ConnectReply connect(
+            String node, String virtualCluster, String user, String password) {
         int before = connects.size();
-        dial(node, virtualCluster, user);
+        system.tell(new Dial(node, virtualCluster, user, password));
         runUntil(() -> connects.size() > before, 30);
         return connects.get(before);
     }
 
     /** Asks for a connection without waiting. */
     void dial(String node, String virtualCluster, String user) {
-        system.tell(new Dial(node, virtualCluster, user));
+        system.tell(new Dial(node, virtualCluster, user, ""));
     }
 
     /** Sends a statement without waiting. */

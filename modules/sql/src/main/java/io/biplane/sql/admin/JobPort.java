@@ -1,0 +1,24 @@
+package io.biplane.sql.admin;
+
+import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.exec.Promise;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+
+/**
+ * A session's access to the jobs of its virtual cluster. Members of admin see and control all jobs,
+ * and other users their own.
+ */
+@NullMarked
+public interface JobPort {
+    /** The rows of {@code crdb_internal.jobs}: unfinished jobs first, then the latest finished. */
+    Promise<List<Object[]>> jobs();
+
+    /** Changes all the jobs or none. It does not wait for their coordinators. */
+    Promise<?> control(JobStatement.Command command, List<Long> ids);
+
+    /** Completes when the job has succeeded, failed or been canceled. */
+    Promise<?> awaitFinished(long id);
+}

@@ -1,0 +1,174 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.sql.admin.JobPort;
+import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.Null;
+import io.biplane.sql.types.TimestampText;
+import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.JobStatus;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** SHOW, PAUSE, RESUME and CANCEL JOBS. Source of the errors: CockroachDB {@code pkg/jobs}. */
+@NullMarked
+final class JobStatements implements JobPort {
+    private static final long NANOS_PER_MICRO = 1_000L;
+
+    private static final Comparator<JobRecord> SHOWN_ORDER = Comparator.<JobRecord>comparingLong(
+                    job -> job.status().isFinished() ? job.modifiedAtNanos() : Long.MAX_VALUE)
+            .thenComparingLong(JobRecord::id)
+            .reversed();
+
+    private final ControlContext context;
+    private final Jobs jobs;
+    private final Supplier<Promise<Boolean>> isAdmin;
+
+    /** @param isAdmin whether the context's user is a member of admin */
+    JobStatements(ControlContext context, Supplier<Promise<Boolean>> isAdmin) {
+        this.context = context;
+        this.jobs = new Jobs(context);
+        this.isAdmin = isAdmin;
+    }
+
+    @Override
+    public Promise<List<Object[]>> jobs() {
+        return isAdmin.get()
+                .flatMap(seesAll -> Transactions.run(context.kv(), jobs::all)
+                        .map(all -> all.stream()
+                                .filter(job -> seesAll || job.user().equals(context.user()))
+                                .sorted(SHOWN_ORDER)
+                                .map(JobStatements::row)
+                                .toList()));
+    }
+
+    private static Object[] row(JobRecord job) {
+        String runningStatus = job.progress().runningStatus();
+        return new Object[] {
+            job.id(),
+            job.spec().type(),
+            job.spec().description(),
+            job.user(),
+            job.status().word(),
+            runningStatus.isEmpty() || !job.status().isActive() ? Null.NULL : runningStatus,
+            timestamp(job.createdAtNanos()),
+            timestamp(job.createdAtNanos()),
+            job.status().isFinished() ? timestamp(job.modifiedAtNanos()) : Null.NULL,
+            timestamp(job.modifiedAtNanos()),
+            job.progress().fraction(),
+            job.error().map(SqlError::message).orElse(""),
+            job.claim().coordinator().<Object>map(node -> (long) node.value()).orElse(Null.NULL),
+            job.spec().scheduleId() == 0 ? Null.NULL : (Object) job.spec().scheduleId()
+        };
+    }
+
+    /** A wall time as a value of TIMESTAMPTZ. */
+    static Object timestamp(long wallNanos) {
+        return wallNanos / NANOS_PER_MICRO - TimestampText.EPOCH_MICROS;
+    }
+
+    @Override
+    public Promise<?> awaitFinished(long id) {
+        return jobs.await(id, JobStatus::isFinished);
+    }
+
+    @Override
+    public Promise<?> control(JobStatement.Command command, List<Long> ids) {
+        return isAdmin.get()
+                .flatMap(controlsAll -> Transactions.run(
+                        context.kv(),
+                        transaction -> control(transaction, command, ids, controlsAll)))
+                .then(changed -> {
+                    changed.forEach(jobs::emitStatus);
+                    jobs.notifyServers();
+                });
+    }
+
+    /** Returns the jobs that it has changed. */
+    private Promise<List<JobRecord>> control(
+            KvTransaction transaction,
+            JobStatement.Command command,
+            List<Long> ids,
+            boolean controlsAll) {
+        Promise<List<JobRecord>> all = Promise.ready(new ArrayList<>());
+        for (long id : ids) {
+            all = all.flatMap(changed -> jobs.table().get(transaction, id).map(job -> {
+                if (!controlsAll && !job.user().equals(context.user())) {
+                    throw SqlError.of(
+                                    SqlState.INSUFFICIENT_PRIVILEGE,
+                                    "user " + context.user() + " does not have privileges for job "
+                                            + id)
+                            .hint("Only its creator and members of admin may control a job.")
+                            .toException();
+                }
+                JobStatus next = next(command, job);
+                if (next != job.status()) {
+                    changed.add(jobs.update(transaction, job, job.in(next)));
+                }
+                return changed;
+            }));
+        }
+        return all;
+    }
+
+    private static JobStatus next(JobStatement.Command command, JobRecord job) {
+        return switch (command) {
+            case PAUSE -> paused(job);
+            case RESUME -> resumed(job);
+            case CANCEL -> canceled(job);
+        };
+    }
+
+    private static JobStatus paused(JobRecord job) {
+        return switch (job.status()) {
+            case RUNNING, REVERTING -> JobStatus.PAUSE_REQUESTED;
+            case PAUSE_REQUESTED, PAUSED -> job.status();
+            case CANCEL_REQUESTED, SUCCEEDED, FAILED, CANCELED ->
+                throw refused(job, "requested to be paused");
+        };
+    }
+
+    private static JobStatus resumed(JobRecord job) {
+        return switch (job.status()) {
+            case PAUSED -> job.error().isPresent() ? JobStatus.REVERTING : JobStatus.RUNNING;
+            case RUNNING, REVERTING -> job.status();
+            case PAUSE_REQUESTED, CANCEL_REQUESTED, SUCCEEDED, FAILED, CANCELED ->
+                throw refused(job, "resumed");
+        };
+    }
+
+    private static JobStatus canceled(JobRecord job) {
+        if (!job.spec().isCancelable()) {
+            throw new SqlException(SqlState.UNCATEGORIZED, "job " + job.id() + ": not cancelable");
+        }
+        if (job.status() == JobStatus.PAUSED && job.error().isPresent()) {
+            throw SqlError.of(
+                            SqlState.UNCATEGORIZED,
+                            "job " + job.id() + " was paused while it was reverting")
+                    .hint("RESUME JOB " + job.id() + " completes its clean-up.")
+                    .toException();
+        }
+        return switch (job.status()) {
+            case RUNNING, PAUSED -> JobStatus.CANCEL_REQUESTED;
+            case CANCEL_REQUESTED, REVERTING -> job.status();
+            case PAUSE_REQUESTED, SUCCEEDED, FAILED, CANCELED ->
+                throw refused(job, "requested to be canceled");
+        };
+    }
+
+    private static SqlException refused(JobRecord job, String change) {
+        return new SqlException(
+                SqlState.UNCATEGORIZED,
+                "job " + job.id() + ": job with status " + job.status().word() + " cannot be "
+                        + change);
+    }
+}
