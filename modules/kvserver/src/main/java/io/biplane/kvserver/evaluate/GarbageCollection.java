@@ -23,17 +23,8 @@ public final class GarbageCollection {
     /** Looks within a shorter time to live. Our choice. */
     private static final int LOOKS = 4;
 
-    /** The least time that versions are kept beyond their TTL. Our choice. */
-    private static final long MARGIN_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-
     private final Supplier<OptionalLong> ttlNanos;
     private final Supplier<Timestamp> threshold;
-
-    /**
-     * The clock of a reader, or of a protection's writer, may be behind. Our choice: twice what
-     * clocks may differ.
-     */
-    private final long marginNanos;
 
     /** The last look, in virtual time since the beginning; 0 before the first. */
     private long lookedAtNanos;
@@ -45,13 +36,10 @@ public final class GarbageCollection {
      * @param ttlNanos what was overwritten longer ago goes; above 0. While it is empty, because the
      *     node has not read the span configs, nothing goes
      * @param threshold up to which the range's history has been collected
-     * @param maxOffsetNanos how far any two clocks may be apart
      */
-    public GarbageCollection(
-            Supplier<OptionalLong> ttlNanos, Supplier<Timestamp> threshold, long maxOffsetNanos) {
+    public GarbageCollection(Supplier<OptionalLong> ttlNanos, Supplier<Timestamp> threshold) {
         this.ttlNanos = ttlNanos;
         this.threshold = threshold;
-        this.marginNanos = Math.max(MARGIN_NANOS_MIN, 2 * maxOffsetNanos);
     }
 
     /** Whether it is time to look. Nothing is old enough until one TTL has passed. */
@@ -119,7 +107,7 @@ public final class GarbageCollection {
     }
 
     private Timestamp expiredBefore(Timestamp now) {
-        return now.plusNanos(-ttlNanos.get().orElseThrow() - marginNanos);
+        return now.plusNanos(-ttlNanos.get().orElseThrow());
     }
 
     private long intervalNanos() {

@@ -112,9 +112,7 @@ final class Requests {
         this.door =
                 new ClockDoor(clock(), context.services()::emit, context.range().toString());
         this.garbage = new GarbageCollection(
-                this::gcTtlNanos,
-                () -> group.state().orElseThrow().gcThreshold(),
-                context.node().settings().config().maxOffsetNanos());
+                this::gcTtlNanos, () -> group.state().orElseThrow().gcThreshold());
         this.collector = new Collector(context, group, leasing, garbage, host, protections);
         this.evaluator = new BatchEvaluator(
                 context.engine(),

@@ -87,9 +87,7 @@ final class EdgeRanges {
                         id,
                         kept::commitRecordNanos,
                         new GarbageCollection(
-                                () -> OptionalLong.of(kept.gcTtlNanos()),
-                                () -> Timestamp.ZERO,
-                                KvConfig.defaults().maxOffsetNanos()),
+                                () -> OptionalLong.of(kept.gcTtlNanos()), () -> Timestamp.ZERO),
                         at -> Optional.empty()));
     }
 

@@ -36,7 +36,7 @@ final class EvaluatorFixture {
             engine,
             RANGE.id(),
             () -> KEEP_NANOS,
-            new GarbageCollection(() -> OptionalLong.of(TTL_NANOS), () -> this.threshold, 0),
+            new GarbageCollection(() -> OptionalLong.of(TTL_NANOS), () -> this.threshold),
             at -> java.util.Optional.empty());
     private long wallNanos = 1_000_000_000L;
     private final HybridClock clock = new HybridClock(() -> wallNanos, Long.MAX_VALUE);

@@ -4,25 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.key.Timestamp;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 class GarbageCollectionTest {
-    @ParameterizedTest
-    @ValueSource(longs = {0, 500, 1_500, 5_000})
-    void the_ttl_holds_for_a_clock_that_is_as_far_behind_as_it_may(long offsetMillis) {
-        long offsetNanos = TimeUnit.MILLISECONDS.toNanos(offsetMillis);
-        GarbageCollection garbage = new GarbageCollection(
-                () -> OptionalLong.of(TimeUnit.SECONDS.toNanos(2)),
-                () -> Timestamp.ZERO,
-                offsetNanos);
-        Timestamp now = Timestamp.ZERO.plusNanos(TimeUnit.MINUTES.toNanos(1));
+    private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final Timestamp READ_AT = Timestamp.of(TimeUnit.MINUTES.toNanos(1));
 
-        Timestamp gone = garbage.look(0, now, Timestamp.MAX);
+    private final GarbageCollection garbage =
+            new GarbageCollection(() -> OptionalLong.of(TTL_NANOS), () -> Timestamp.ZERO);
 
-        assertThat(gone).isLessThan(now.plusNanos(-offsetNanos - TimeUnit.SECONDS.toNanos(2)));
+    /** However late the answer arrives, a record that the read missed has committed above it. */
+    @Test
+    void when_nothingIsProtected_then_theThresholdIsOneTtlBelowTheReadOfTheRecords() {
+        assertThat(garbage.look(TimeUnit.HOURS.toNanos(1), READ_AT, Timestamp.MAX))
+                .isEqualTo(READ_AT.plusNanos(-TTL_NANOS));
+    }
+
+    @Test
+    void when_anOlderTimeIsProtected_then_theThresholdStopsThere() {
+        assertThat(garbage.look(0, READ_AT, Timestamp.of(7))).isEqualTo(Timestamp.of(7));
     }
 }

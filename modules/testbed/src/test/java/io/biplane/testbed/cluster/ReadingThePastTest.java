@@ -218,7 +218,7 @@ class ReadingThePastTest {
         test.runFor(5);
         String refusal = "XXUUU batch timestamp \\S+ must be after replica GC threshold \\S+";
         assertThat(error("SELECT v FROM t" + then)).matches(refusal);
-        assertThat(run("SELECT v FROM t AS OF SYSTEM TIME '-2s'")).isEqualTo("new, new");
+        assertThat(run("SELECT v FROM t AS OF SYSTEM TIME '-1.9s'")).isEqualTo("new, new");
 
         run(TTL + 3_600);
         test.runFor(3);
