@@ -54,7 +54,17 @@ public final class Headline {
         boolean isAsWritten = first.findings().steps().stream()
                 .filter(outcome -> outcome.step().equals(step.get().step()))
                 .allMatch(outcome -> outcome.isAsWritten() || isCutOff(outcome.ending()));
-        return StepPhrase.of(step.get(), isAsWritten);
+        return StepPhrase.of(step.get(), isAsWritten && !isFailedOrRefused(first, step.get()));
+    }
+
+    /**
+     * A drain or a restart has a check only if it failed or was expected to be refused. A fault has
+     * happened even if its node does not come back afterwards.
+     */
+    private static boolean isFailedOrRefused(VariantResult variant, FaultWindow step) {
+        return !step.action().heals()
+                && variant.findings().checks().stream()
+                        .anyMatch(check -> check.name().equals("step " + step.step()));
     }
 
     /** The duration already says that the run ended first. */

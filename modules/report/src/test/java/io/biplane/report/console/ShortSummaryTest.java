@@ -97,6 +97,22 @@ class ShortSummaryTest {
     }
 
     @Test
+    void when_theFirstStepFailsOrIsRefused_then_theHeadlineDoesNotClaimItsSuccess()
+            throws Exception {
+        String restart = "timeline: [{ at: 1s, restart: n1 }%s]\nhorizon: %s\n";
+        String noQuorum = ", { at: 1100ms, wipe: [n2, n3] }";
+        String refused = """
+                timeline: [{ at: 1s, restart: { node: n1, version: "26.2", expect_error: too old } }]
+                horizon: 8s
+                """;
+
+        assertThat(Headline.of(run(restart.formatted("", "8s")))).startsWith("Restarted n1 in ");
+        assertThat(Headline.of(run(restart.formatted(noQuorum, "65s"))))
+                .startsWith("Ran \"restart n1\" in ");
+        assertThat(Headline.of(run(refused))).matches("Ran \"restart n1.*, refused\" in .*");
+    }
+
+    @Test
     void when_thereIsNoStepAndNoLoad_then_theHeadlineSaysSo() throws Exception {
         assertThat(Headline.of(run("horizon: 1s\n")))
                 .isEqualTo("Ran for 1.0 s with no client operations.");
