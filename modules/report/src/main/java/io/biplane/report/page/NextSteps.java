@@ -78,7 +78,7 @@ final class NextSteps {
                     "biplane explain .");
         } else {
             command(
-                    "Explain what was wrong " + moment.words() + "(run it in this page's folder)",
+                    "Explain what was wrong " + moment.words() + " (run it in this page's folder)",
                     "biplane explain . --at "
                             + seconds(Math.min(
                                     untilMillis,

@@ -432,7 +432,7 @@ final class Story {
                     .ifPresent(slowest -> say(
                             slowest.dueAtNanos(),
                             Voice.CLIENT,
-                            load + ": the slowest operation of the run, a " + slowest.operation()
+                            load + ": the slowest successful operation, a " + slowest.operation()
                                     + ", takes " + length(slowest.responseNanos())));
             errors(load, samples);
         });

@@ -87,6 +87,18 @@ class FailedRunPageTest {
     }
 
     @Test
+    void an_operation_that_is_faster_than_a_timeout_is_not_called_the_slowest() {
+        assertThat(report)
+                .contains("kv: the slowest successful operation, a ")
+                .doesNotContain("the slowest operation of the run");
+    }
+
+    @Test
+    void the_command_that_explains_the_failure_says_where_to_run_it() {
+        assertThat(report).contains("when the first expectation failed (run it in ");
+    }
+
+    @Test
     void the_offending_operations_stand_below_the_failure() {
         String table =
                 found("<table class=\"witness\".*?</table>", report).get(0).group();
