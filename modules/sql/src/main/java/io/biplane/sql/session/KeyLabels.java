@@ -14,6 +14,7 @@ import io.biplane.sql.types.Null;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.time.DateTimeException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,7 +46,7 @@ final class KeyLabels {
         }
         try {
             return ranges.print(below.getKey()) + values(below.getValue(), key);
-        } catch (SqlException otherTypes) {
+        } catch (SqlException | DateTimeException otherTypes) {
             // A scenario's initial ranges begin at integers, whatever the table's key is.
             return ranges.print(key);
         }

@@ -146,6 +146,20 @@ class RangeStatementsTest {
     }
 
     @Test
+    void when_anInitialBorderIsNoValueOfTheKeysType_then_itIsPrintedAsAnInteger() {
+        try (TestCluster other = TestCluster.up(
+                ClusterConfig.of(1, TestCluster.V25_4).with(VirtualClusterConfig.of("main", 4)))) {
+            other.rows("main", "CREATE TABLE days (day DATE PRIMARY KEY)");
+
+            assertThat(other.rows("main", "SHOW RANGES FROM TABLE days"))
+                    .hasSize(4)
+                    .last()
+                    .asString()
+                    .startsWith("[…/1/4611686018427387904, ");
+        }
+    }
+
+    @Test
     void when_splitsExpireOrAreUndone_then_theRangesStayAndAreNotEnforced() {
         rows("ALTER TABLE t SPLIT AT VALUES (1), (2), (3)");
         rows("ALTER TABLE t SPLIT AT VALUES (2) WITH EXPIRATION '2030-01-01 12:00:00'");
