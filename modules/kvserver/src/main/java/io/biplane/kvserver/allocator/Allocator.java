@@ -131,10 +131,16 @@ public final class Allocator {
                 && members.stream().allMatch(store -> pool.staying().contains(store.node()));
     }
 
-    /** An unavailable voter, then the one without which the range fits best, then the fullest. */
+    /**
+     * A voter that is down, since the quorum may need a suspect one; then another unavailable one,
+     * then the one without which the range fits best, then the fullest.
+     */
     private NodeId leastNeeded(NodeId holder) {
         return members.stream()
                 .min(Comparator.<StoreDescriptor, Boolean>comparing(
+                                store -> store.isLive() && store.isConnected()
+                                        || store.node().equals(holder))
+                        .thenComparing(
                                 store -> store.isAvailable() || store.node().equals(holder))
                         .thenComparingLong(store -> fit(without(store)).unmet())
                         .thenComparingInt(store -> leaseRank(without(store)))

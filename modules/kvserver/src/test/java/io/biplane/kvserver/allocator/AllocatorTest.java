@@ -139,6 +139,28 @@ class AllocatorTest {
     }
 
     @Test
+    void a_surplus_voter_that_is_down_goes_before_a_suspect_one_that_the_quorum_needs() {
+        StorePool whole = pool(9, List.of(4, 7), node -> 10);
+        TreeMap<NodeId, StoreDescriptor> stores = new TreeMap<>(whole.stores());
+        NodeId suspect = new NodeId(2);
+        stores.put(
+                suspect,
+                new StoreDescriptor(
+                        suspect,
+                        whole.store(suspect).locality(),
+                        NodeState.SUSPECT,
+                        true,
+                        true,
+                        OptionalInt.of(10)));
+        StorePool pool = new StorePool(stores, whole.staying());
+
+        assertThat(new Allocator(pool, on(List.of(1, 2, 3, 4, 7)), config(3, "[]", "[]"))
+                        .repair(new NodeId(1), List.of())
+                        .flatMap(ReplicaChange::remove))
+                .contains(new NodeId(4));
+    }
+
+    @Test
     void a_scatter_keeps_diversity_and_ends_at_the_first_nodes_of_its_order() {
         StorePool pool = pool(9, List.of(), node -> 10);
         assertThat(settled(
