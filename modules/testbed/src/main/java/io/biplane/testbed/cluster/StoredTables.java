@@ -1,17 +1,23 @@
 package io.biplane.testbed.cluster;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
+import io.biplane.settings.zone.SpanConfig;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.zone.ZoneTable;
+import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -20,11 +26,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds tables by reading the catalogs from the stores of running nodes, which changes nothing in a
- * run. A catalog without a running replica counts as empty.
+ * Finds tables and their zones by reading the catalogs from the stores of running nodes, which
+ * changes nothing in a run. A catalog without a running replica counts as empty.
  */
 @NullMarked
 public final class StoredTables {
@@ -68,10 +75,36 @@ public final class StoredTables {
                 .filter(tenant -> tenant.dataState() != DataState.DROPPING);
     }
 
+    /**
+     * The span configs that the stored zones ask for, whether or not they have reached the nodes.
+     * Virtual clusters without zones have those that the nodes have read.
+     */
+    SpanConfigs wantedConfigs() {
+        SpanConfigs read = cluster.spanConfigs();
+        TreeMap<Key, SpanConfig> wanted = new TreeMap<>(read.byStart());
+        for (TenantId tenant : tenants().map(TenantRecord::id).toList()) {
+            List<ScanPage.Pair> zones = rows(ZoneTable.span(tenant)).entrySet().stream()
+                    .map(row -> new ScanPage.Pair(row.getKey(), row.getValue()))
+                    .toList();
+            if (!zones.isEmpty()) {
+                wanted.keySet().removeIf(ZoneTree.span(tenant)::contains);
+                new ZoneTree(catalogOf(tenant), new ZoneTable(tenant).read(zones))
+                        .records(tenant)
+                        .forEach((start, zone) ->
+                                wanted.put(start, read.defaults().with(zone)));
+            }
+        }
+        return new SpanConfigs(read.defaults(), wanted);
+    }
+
+    private CatalogSnapshot catalogOf(TenantId tenant) {
+        return DescriptorCodec.catalog(List.copyOf(
+                rows(CatalogKeys.descriptors(TenantKeys.prefix(tenant))).values()));
+    }
+
     private Stream<Table> tablesOf(TenantRecord tenant) {
         Key prefix = TenantKeys.prefix(tenant.id());
-        CatalogSnapshot catalog = DescriptorCodec.catalog(
-                List.copyOf(rows(CatalogKeys.descriptors(prefix)).values()));
+        CatalogSnapshot catalog = catalogOf(tenant.id());
         return catalog.tables().stream()
                 .map(table -> new Table(
                         tenant.name(),

@@ -28,7 +28,7 @@ public final class ZoneConformance {
 
     private ZoneConformance(SimCluster cluster) {
         this.cluster = cluster;
-        this.configs = cluster.spanConfigs();
+        this.configs = cluster.storedTables().wantedConfigs();
         this.live = cluster.nodes().stream()
                 .filter(node ->
                         node.isReady() && Availability.shown(cluster, node) == NodeState.LIVE)
@@ -86,18 +86,33 @@ public final class ZoneConformance {
 
     private Optional<String> unmetConstraint(
             SpanConfig config, List<NodeId> voters, List<NodeId> free) {
+        // With too few nodes the range has fewer voters than the constraints count.
+        if (voters.size() < config.countedReplicas()
+                && voters.stream().allMatch(voter -> isNeeded(voter, config, voters))) {
+            return Optional.empty();
+        }
         for (Conjunction conjunction : config.constraints()) {
             long wanted = conjunction.replicas() == Conjunction.ALL
                     ? voters.size()
                     : conjunction.replicas();
-            long matching =
-                    voters.stream().filter(node -> satisfies(node, conjunction)).count();
+            long matching = matching(voters, conjunction);
             if (matching < wanted && free.stream().anyMatch(node -> satisfies(node, conjunction))) {
                 return Optional.of("has " + matching + " of " + wanted + " voters in "
                         + conjunction.constraints());
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether a counted constraint would be short without the voter. */
+    private boolean isNeeded(NodeId voter, SpanConfig config, List<NodeId> voters) {
+        return config.constraints().stream()
+                .anyMatch(conjunction -> satisfies(voter, conjunction)
+                        && matching(voters, conjunction) <= conjunction.replicas());
+    }
+
+    private long matching(List<NodeId> nodes, Conjunction conjunction) {
+        return nodes.stream().filter(node -> satisfies(node, conjunction)).count();
     }
 
     private Optional<String> misplacedLease(SpanConfig config, List<NodeId> voters, NodeId holder) {

@@ -187,6 +187,32 @@ class ZoneStatementsTest {
     }
 
     @Test
+    void when_aZoneIsStoredAndNoNodeHasReadIt_then_itsRangesDoNotObeyIt() {
+        up();
+        SpanConfigs before = test.cluster.spanConfigs();
+        main("ALTER RANGE default" + WEST);
+        assertThat(test.cluster.spanConfigs()).isEqualTo(before);
+
+        assertThat(ZoneConformance.firstViolation(test.cluster))
+                .map(ZoneConformance.Violation::problem)
+                .hasValueSatisfying(
+                        problem -> assertThat(problem).endsWith("of 3 voters in [+region=west]"));
+        awaitReplicas("main", "t", "{4,5,6}");
+        test.runUntil(() -> ZoneConformance.firstViolation(test.cluster).isEmpty(), 20);
+    }
+
+    @Test
+    void when_theNodesAllowFewerVotersThanTheConstraintsCount_then_theZoneIsObeyed() {
+        up();
+        main("ALTER TABLE t CONFIGURE ZONE USING num_replicas = 7,"
+                + " constraints = '{+region=east: 3, +region=west: 3}'");
+        test.runFor(10);
+
+        assertThat(ranges("t", "replicas")).singleElement().asString().matches("\\{(\\d,){4}\\d}");
+        assertThat(ZoneConformance.firstViolation(test.cluster)).isEmpty();
+    }
+
+    @Test
     void when_nothingIsVirtualized_then_zonesMoveTheTablesAndNotTheSystemsRanges() {
         up(ClusterConfig::unvirtualized);
         test.rows("system", "CREATE TABLE t (k INT8 PRIMARY KEY)");
