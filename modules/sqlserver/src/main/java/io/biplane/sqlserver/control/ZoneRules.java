@@ -3,6 +3,7 @@ package io.biplane.sqlserver.control;
 import io.biplane.kv.address.Locality;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.zone.Conjunction;
 import io.biplane.settings.zone.Constraint;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
@@ -102,6 +103,10 @@ final class ZoneRules {
         defaults.with(after.zones().getOrDefault(zone, ZoneConfig.EMPTY)).allConstraints().stream()
                 .filter(constraint -> !inForce.contains(constraint))
                 .forEach(constraint -> checkConstraint(constraint, server));
+        List<Conjunction> applied = defaults.with(before.resolved(zone)).constraints();
+        defaults.with(after.resolved(zone)).constraints().stream()
+                .filter(conjunction -> !applied.contains(conjunction))
+                .forEach(conjunction -> checkTogether(conjunction, server));
         // An index that was created after the zone of the primary index follows the rows.
         List<ZoneId> earlier = before.separatedIndexes(defaults);
         List<ZoneId> separated = new ArrayList<>(after.separatedIndexes(defaults));
@@ -137,6 +142,21 @@ final class ZoneRules {
                                     .sorted()
                                     .collect(Collectors.joining(", "))
                             + ".")
+                    .toException();
+        }
+    }
+
+    /** Constraints that are valid one by one may still exclude every node. */
+    private static void checkTogether(Conjunction conjunction, ServerView server) {
+        if (server.nodes().members().stream()
+                .map(server.nodes()::locality)
+                .noneMatch(
+                        place -> conjunction.constraints().stream().allMatch(place::satisfies))) {
+            throw SqlError.of(
+                            SqlState.CHECK_VIOLATION,
+                            "no node matches all of the constraints " + conjunction.constraints())
+                    .hint(
+                            "A list applies to every replica. To spread replicas, give counts: '{+region=a: 2, +region=b: 1}'.")
                     .toException();
         }
     }

@@ -126,11 +126,15 @@ public final class ZoneTree {
         TreeMap<Key, ZoneConfig> starts = new TreeMap<>();
         starts.put(span(tenant).start(), fallback);
         long nextId = TenantKeys.FIRST_USER_TABLE_ID;
+        // Keys after the last table follow its database, so that no border parts it from the next
+        // one.
+        ZoneConfig tail = fallback;
         for (TableDescriptor table : catalog.tables()) {
             starts.put(TenantKeys.table(tenant, table.id()), resolved(rowsOf(table.id())));
             nextId = table.id() + 1;
+            tail = resolved(ZoneId.of(table.databaseId()));
         }
-        starts.put(TenantKeys.table(tenant, nextId), fallback);
+        starts.put(TenantKeys.table(tenant, nextId), tail);
         TreeMap<Key, ZoneConfig> records = new TreeMap<>();
         starts.forEach((start, config) -> {
             if (records.isEmpty() || !records.lastEntry().getValue().equals(config)) {

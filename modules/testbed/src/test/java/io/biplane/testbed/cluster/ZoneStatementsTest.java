@@ -167,6 +167,20 @@ class ZoneStatementsTest {
                 .isEqualTo(before);
     }
 
+    @Test
+    void when_tablesOfOneZoneAreCreatedSecondsApart_then_oneWriteCanUseBoth() {
+        up();
+        main(
+                "CREATE DATABASE shop",
+                "ALTER DATABASE shop" + WEST,
+                "CREATE TABLE shop.a (k INT8 PRIMARY KEY)");
+        awaitReplicas("main", "shop.a", "{4,5,6}");
+        main("CREATE TABLE shop.b (k INT8 PRIMARY KEY)");
+        awaitReplicas("main", "shop.b", "{4,5,6}");
+        assertThat(ranges("shop.b", "range_id")).isEqualTo(ranges("shop.a", "range_id"));
+        main("INSERT INTO shop.a VALUES (1)", "INSERT INTO shop.b SELECT * FROM shop.a");
+    }
+
     private List<RangeDescriptor> foreignRanges() {
         Span own = TenantKeys.span(RawBatches.MAIN);
         return test.cluster.ranges().stream()
@@ -245,6 +259,8 @@ class ZoneStatementsTest {
                 ALTER TABLE t ZONE num_replicas = NULL                 | 22023 NULL value for "num_replicas"
                 ALTER TABLE t ZONE num_replicas = 3, num_replicas = 5  | 22023 duplicate
                 ALTER TABLE t ZONE constraints = '[+region=north]'     | 23514 "+region=north" matches no existing nodes
+                ALTER TABLE t ZONE constraints = '[+region=east,+region=west]' | 23514 no node matches all
+                ALTER TABLE t ZONE constraints = '[-region=east,-region=west]' | 23514 no node matches all
                 ALTER TABLE t ZONE constraints = 'region=west'         | 22023 invalid constraints
                 ALTER TABLE t ZONE constraints = '{+region=west: 4}'   | 23514 (4) cannot be greater
                 ALTER TABLE i ZONE constraints = '{+region=west: 1}'   | 23514 num_replicas must be set as well
