@@ -298,7 +298,7 @@ public final class Samples {
 
     /**
      * Whether the last such stretch is an outage, and no answer has ended it. One that the load's
-     * end cuts short of a second counts if an operation in it got no answer, or if
+     * end cuts short of a second counts if two operations in it got no answer, or if
      * {@link Silences#FAILURES_MIN} were refused.
      *
      * @param window ends no later than the load: when nothing is due any more, one client that
@@ -332,10 +332,12 @@ public final class Samples {
                         && dueAtNanos[i] < window.untilNanos()
                         && hasFailedOrHangs(i, window.untilNanos(), thinkNanos))
                 .toArray();
-        // A few refusals may be conflicts between transactions.
+        // A few refusals may be conflicts between transactions, and one client may hang alone.
         return failed.length >= Silences.FAILURES_MIN
                 || IntStream.of(failed)
-                        .anyMatch(i -> outcome(i) != Outcome.FAILED || sentAtNanos[i] < 0);
+                                .filter(i -> outcome(i) != Outcome.FAILED || sentAtNanos[i] < 0)
+                                .count()
+                        > 1;
     }
 
     /**
