@@ -1,5 +1,6 @@
 package io.biplane.testbed.hostile;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -96,7 +97,10 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 new KvRequest.Refresh(Span.of(key), Timestamp.ZERO),
                 new KvRequest.RangeStats(key),
                 new KvRequest.Split(key, Timestamp.MAX),
-                new KvRequest.Unsplit(key));
+                new KvRequest.Unsplit(key),
+                new KvRequest.RelocateReplica(key, new NodeId(1), new NodeId(2)),
+                new KvRequest.RelocateLease(key, new NodeId(1)),
+                new KvRequest.Scatter(key));
     }
 
     private static String kind(KvRequest request) {

@@ -51,6 +51,7 @@ class JoinTest {
             SimNode sixth = join(test);
             test.cluster.setMembership(new NodeId(2), Membership.DECOMMISSIONING, isStored -> {});
             test.runUntil(() -> replicasOn(test, new NodeId(2)) == 0, 400);
+            test.runFor(20); // until rebalancing has ended
             long replicas = replicasOn(test, SIXTH);
             assertThat(replicas).isGreaterThanOrEqualTo(4);
             sixth.powerOff();
