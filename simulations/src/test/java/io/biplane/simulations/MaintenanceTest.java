@@ -78,6 +78,16 @@ class MaintenanceTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void a_split_costs_clients_no_error(Sql sql, Chaos chaos, Load load, SimClock clock) {
+        int before = sql.query("SHOW RANGES FROM TABLE kv").size();
+        Fault split = chaos.inject("split: { table: main.kv, key: 7 }");
+        clock.await(split::isOver).within("1s");
+        clock.run("500ms");
+        assertThat(sql.query("SHOW RANGES FROM TABLE kv")).hasSize(before + 1);
+        assertThat(load.errors()).isZero();
+    }
+
+    @BiplaneTest(seeds = 1)
     void a_setting_changes_while_clients_work(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();

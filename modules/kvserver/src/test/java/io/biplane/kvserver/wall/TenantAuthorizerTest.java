@@ -77,8 +77,10 @@ class TenantAuthorizerTest {
             for (KvRequest request : requestsAt(key)) {
                 assertThat(TenantAuthorizer.refusal(batch(THREE, request), SERVED))
                         .isPresent();
-if (!request.isAboutRange()) {                BatchRequest mixed = batch(THREE, new KvRequest.Get(inside), request);
-                assertThat(TenantAuthorizer.refusal(mixed, SERVED)).isPresent();}
+                if (!request.isAboutRange()) {
+                    BatchRequest mixed = batch(THREE, new KvRequest.Get(inside), request);
+                    assertThat(TenantAuthorizer.refusal(mixed, SERVED)).isPresent();
+                }
                 assertThat(TenantAuthorizer.refusal(batch(TenantId.SYSTEM, request), SERVED))
                         .isEmpty();
                 kinds.add(request.getClass().getSimpleName());

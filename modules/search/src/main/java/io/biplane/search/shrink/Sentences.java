@@ -44,7 +44,9 @@ final class Sentences {
             Wording.of(
                     "(\\S+) liveness.epoch_bumped node=(\\S+) epoch=(\\d+)",
                     "$1 raises the epoch of $2 to $3"),
-            Wording.of("(\\S+) range.split range=(\\S+) right=(\\S+) at=(.*)", "$1 splits $3 off $2 at $4"),
+            Wording.of(
+                    "(\\S+) range.split range=(\\S+) right=(\\S+) at=(.*)",
+                    "$1 splits $3 off $2 at $4"),
             Wording.of(
                     "(\\S+) range.replicas range=(\\S+) replicas=(.*)",
                     "$1 sees $2 with the replicas $3"),

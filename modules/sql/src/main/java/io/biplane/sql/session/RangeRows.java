@@ -9,7 +9,6 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.array.SqlArray;
-import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +24,8 @@ import java.util.function.Predicate;
 /** The columns and rows of range statements. Source: docs/reference/operations.md §7. */
 @NullMarked
 final class RangeRows {
+    private static final Kind JSONB = Types.named("jsonb").orElseThrow();
+
     private static final SqlType INTEGERS = SqlType.of(Types.arrayOf(Kind.INT8).orElseThrow());
     private static final SqlType STRINGS = SqlType.of(Types.arrayOf(Kind.STRING).orElseThrow());
     private static final long NANOS_PER_MICRO = 1_000;
@@ -69,7 +70,7 @@ final class RangeRows {
                             new ResultColumn("lease_holder", SqlType.INT8),
                             new ResultColumn("lease_holder_locality", SqlType.STRING)));
             columns.add(new ResultColumn("range_size", SqlType.INT8));
-            columns.add(new ResultColumn("span_stats", SqlType.of(JsonbKind.JSONB)));
+            columns.add(new ResultColumn("span_stats", SqlType.of(JSONB)));
         }
         return List.copyOf(columns);
     }
@@ -98,7 +99,7 @@ final class RangeRows {
                             held.leaseholder(),
                             held.leaseholderLocality()));
             row.add(held.totalBytes());
-            row.add(JsonbKind.JSONB.parse(String.format(
+            row.add(JSONB.parse(String.format(
                     Locale.ROOT,
                     "{\"key_count\": %d, \"live_bytes\": %d, \"live_count\": %d, \"val_count\": %d}",
                     held.keyCount(),
