@@ -167,6 +167,20 @@ class ZoneStatementsTest {
                 .isEqualTo(before);
     }
 
+    @Test
+    void when_tablesOfOneZoneAreCreatedSecondsApart_then_oneWriteCanUseBoth() {
+        up();
+        main(
+                "CREATE DATABASE shop",
+                "ALTER DATABASE shop" + WEST,
+                "CREATE TABLE shop.a (k INT8 PRIMARY KEY)");
+        awaitReplicas("main", "shop.a", "{4,5,6}");
+        main("CREATE TABLE shop.b (k INT8 PRIMARY KEY)");
+        awaitReplicas("main", "shop.b", "{4,5,6}");
+        assertThat(ranges("shop.b", "range_id")).isEqualTo(ranges("shop.a", "range_id"));
+        main("INSERT INTO shop.a VALUES (1)", "INSERT INTO shop.b SELECT * FROM shop.a");
+    }
+
     private List<RangeDescriptor> foreignRanges() {
         Span own = TenantKeys.span(RawBatches.MAIN);
         return test.cluster.ranges().stream()
@@ -184,6 +198,32 @@ class ZoneStatementsTest {
         test.cluster.nodes().forEach(SimNode::boot);
         test.runFor(45);
         awaitReplicas("main", "t", "{4,5,6}");
+    }
+
+    @Test
+    void when_aZoneIsStoredAndNoNodeHasReadIt_then_itsRangesDoNotObeyIt() {
+        up();
+        SpanConfigs before = test.cluster.spanConfigs();
+        main("ALTER RANGE default" + WEST);
+        assertThat(test.cluster.spanConfigs()).isEqualTo(before);
+
+        assertThat(ZoneConformance.firstViolation(test.cluster))
+                .map(ZoneConformance.Violation::problem)
+                .hasValueSatisfying(
+                        problem -> assertThat(problem).endsWith("of 3 voters in [+region=west]"));
+        awaitReplicas("main", "t", "{4,5,6}");
+        test.runUntil(() -> ZoneConformance.firstViolation(test.cluster).isEmpty(), 20);
+    }
+
+    @Test
+    void when_theNodesAllowFewerVotersThanTheConstraintsCount_then_theZoneIsObeyed() {
+        up();
+        main("ALTER TABLE t CONFIGURE ZONE USING num_replicas = 7,"
+                + " constraints = '{+region=east: 3, +region=west: 3}'");
+        test.runFor(10);
+
+        assertThat(ranges("t", "replicas")).singleElement().asString().matches("\\{(\\d,){4}\\d}");
+        assertThat(ZoneConformance.firstViolation(test.cluster)).isEmpty();
     }
 
     @Test
@@ -219,6 +259,8 @@ class ZoneStatementsTest {
                 ALTER TABLE t ZONE num_replicas = NULL                 | 22023 NULL value for "num_replicas"
                 ALTER TABLE t ZONE num_replicas = 3, num_replicas = 5  | 22023 duplicate
                 ALTER TABLE t ZONE constraints = '[+region=north]'     | 23514 "+region=north" matches no existing nodes
+                ALTER TABLE t ZONE constraints = '[+region=east,+region=west]' | 23514 no node matches all
+                ALTER TABLE t ZONE constraints = '[-region=east,-region=west]' | 23514 no node matches all
                 ALTER TABLE t ZONE constraints = 'region=west'         | 22023 invalid constraints
                 ALTER TABLE t ZONE constraints = '{+region=west: 4}'   | 23514 (4) cannot be greater
                 ALTER TABLE i ZONE constraints = '{+region=west: 1}'   | 23514 num_replicas must be set as well
