@@ -10,15 +10,16 @@ import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.job.JobEnd;
-import io.biplane.sqlserver.job.JobType;
+import io.biplane.sqlserver.job.ScheduledJobType;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.Optional;
 
 /** The job type of BACKUP. */
-public final class BackupJob implements JobType {
+public final class BackupJob implements ScheduledJobType {
     public static final String NAME = "BACKUP";
 
     @Override
@@ -40,8 +41,24 @@ public final class BackupJob implements JobType {
                                 .run()
                                 .<JobEnd>map(done -> new JobEnd.Succeeded(
                                         state.result().encode(),
-                                        transaction -> release(job, transaction)))))
+                                        transaction -> finish(job, transaction, plan, state)))))
                 .recover(error -> Promise.failed(withHint(error, plan)));
+    }
+
+    private static Promise<?> finish(
+            JobContext job, KvTransaction transaction, BackupPlan plan, BackupState state) {
+        return new ScheduledBackups(job.control())
+                .onSuccess(transaction, job.record().spec().scheduleId(), plan, state.folder())
+                .flatMap(done -> release(job, transaction));
+    }
+
+    @Override
+    public Promise<?> createJob(
+            ControlContext context,
+            KvTransaction transaction,
+            ScheduleRecord schedule,
+            long jobId) {
+        return new ScheduledBackups(context).createJob(transaction, schedule, jobId);
     }
 
     private static Promise<BackupState> state(

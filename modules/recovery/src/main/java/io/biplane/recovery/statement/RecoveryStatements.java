@@ -1,9 +1,11 @@
 package io.biplane.recovery.statement;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.cli.Session;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
@@ -23,6 +25,9 @@ public final class RecoveryStatements implements RecoveryPort {
         if (statement instanceof BackupStatement backup) {
             return BackupStatements.columns(backup);
         }
+        if (statement instanceof CreateSchedule) {
+            return ScheduleCreation.COLUMNS;
+        }
         throw InvariantViolation.noCase(statement);
     }
 
@@ -30,6 +35,9 @@ public final class RecoveryStatements implements RecoveryPort {
     public Promise<ControlReply> run(RecoveryStatement statement, Session session) {
         if (statement instanceof BackupStatement backup) {
             return new BackupStatements(context).run(backup, session);
+        }
+        if (statement instanceof CreateSchedule create) {
+            return new ScheduleCreation(context, create, session.database()).run();
         }
         throw InvariantViolation.noCase(statement);
     }

@@ -35,6 +35,7 @@ statement
     | restore
     | showBackups
     | jobStatement
+    | createSchedule
     | transaction
     | virtualCluster
     | clusterSetting
@@ -249,18 +250,29 @@ backupOptions
     ;
 
 backupOption : name (EQ settingValue)? ;
-// ---- jobs ----
 
-/** COMPLETE is matched as a name. */
+// ---- jobs and schedules ----
+
+/** COMPLETE, ALWAYS and OPTIONS are matched as names. */
 jobStatement
     : showJobs
     | SHOW (JOB WHEN name expr | JOBS WHEN name select)
-    | (PAUSE | RESUME | CANCEL) (JOB expr | JOBS select)
+    | (PAUSE | RESUME | CANCEL) jobIds
+    | (PAUSE | RESUME | DROP) scheduleIds
     ;
 
-showJobs : SHOW (JOB expr | JOBS select?) ;
+showJobs : SHOW (JOBS | jobIds | SCHEDULES (FOR BACKUP)? | scheduleIds) ;
 
-jobWord : JOB | JOBS | PAUSE | RESUME | CANCEL ;
+jobIds : JOB expr | JOBS select | JOBS FOR scheduleIds ;
+scheduleIds : SCHEDULE expr | SCHEDULES select ;
+
+createSchedule
+    : CREATE SCHEDULE (IF NOT EXISTS)? (labelName=name | labelText=string)? FOR backup
+      RECURRING recurrence=string (FULL BACKUP (full=string | always=name))?
+      (WITH SCHEDULE word=name (backupOption (COMMA backupOption)* | LPAREN backupOption (COMMA backupOption)* RPAREN))?
+    ;
+
+jobWord : JOB | JOBS | PAUSE | RESUME | CANCEL | SCHEDULE | SCHEDULES | RECURRING ;
 
 // ---- session ----
 
@@ -499,6 +511,7 @@ GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' 
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
 JOB : 'job' ; JOBS : 'jobs' ; PAUSE : 'pause' ; RESUME : 'resume' ; CANCEL : 'cancel' ;
+SCHEDULE : 'schedule' ; SCHEDULES : 'schedules' ; RECURRING : 'recurring' ;
 ABORT : 'abort' ; ALL : 'all' ; ALTER : 'alter' ; ANALYZE : 'analyze' ; AND : 'and' ;
 ANY : 'any' ; ARRAY : 'array' ; AS : 'as' ; ASC : 'asc' ;
 BEGIN : 'begin' ; BETWEEN : 'between' ; BOTH : 'both' ; BY : 'by' ; CASCADE : 'cascade' ; CASE : 'case' ;

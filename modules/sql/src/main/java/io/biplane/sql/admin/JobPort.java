@@ -21,4 +21,12 @@ public interface JobPort {
 
     /** Completes when the job has succeeded, failed or been canceled. */
     Promise<?> awaitFinished(long id);
+
+    /**
+     * The rows of {@code crdb_internal.schedules}; fails with 42501 unless the user is an admin.
+     */
+    Promise<List<Object[]>> schedules();
+
+    /** Likewise only for admins. Returns how many of the schedules exist. */
+    Promise<Integer> control(JobStatement.ScheduleCommand command, List<Long> ids);
 }

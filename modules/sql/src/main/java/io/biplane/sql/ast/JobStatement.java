@@ -5,8 +5,8 @@ import org.jspecify.annotations.NullMarked;
 import java.util.List;
 
 /**
- * A statement on the jobs whose ids a query returns. A plain SHOW JOBS is no such statement: the
- * parser turns it into a query of {@code crdb_internal.jobs}, as CockroachDB does.
+ * A statement on the jobs or schedules whose ids a query returns. A plain SHOW JOBS is no such
+ * statement: the parser turns it into a query of {@code crdb_internal.jobs}, as CockroachDB does.
  */
 @NullMarked
 public sealed interface JobStatement extends Statement {
@@ -43,6 +43,20 @@ public sealed interface JobStatement extends Statement {
         @Override
         public String tag() {
             return command + " JOBS";
+        }
+    }
+
+    enum ScheduleCommand {
+        PAUSE,
+        RESUME,
+        DROP
+    }
+
+    /** {@code PAUSE | RESUME | DROP SCHEDULE[S]}. */
+    record ControlSchedules(ScheduleCommand command, Statement.Select ids) implements JobStatement {
+        @Override
+        public String tag() {
+            return command + " SCHEDULES";
         }
     }
 

@@ -4,7 +4,8 @@ import org.jspecify.annotations.NullMarked;
 
 /** A statement on backups, their storage or their schedules. Only members of admin may run it. */
 @NullMarked
-public sealed interface RecoveryStatement extends Statement permits BackupStatement {
+public sealed interface RecoveryStatement extends Statement
+        permits CreateSchedule, BackupStatement {
 
     /** The command tag. */
     String tag();

@@ -88,6 +88,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.ShowBackupsContext show) {
             return BackupBuilder.show(show);
         }
+        if (kind instanceof BiplaneSqlParser.CreateScheduleContext create) {
+            return ScheduleSyntax.build(create, exprs);
+        }
         if (kind instanceof BiplaneSqlParser.JobStatementContext jobs) {
             return new JobBuilder(exprs, jobs).statement(jobs);
         }

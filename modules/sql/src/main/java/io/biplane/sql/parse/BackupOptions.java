@@ -30,6 +30,7 @@ final class BackupOptions {
             "include_all_virtual_clusters",
             "incremental_location",
             "kms",
+            "on_execution_failure",
             "privileges",
             "remove_regions",
             "schema_only",
@@ -53,13 +54,17 @@ final class BackupOptions {
             BiplaneSqlParser.@Nullable BackupOptionsContext context,
             String statement,
             List<String> allowed) {
-        if (context == null) {
-            return;
-        }
-        if (context.word != null) {
+        this(context == null ? List.of() : context.backupOption(), statement, allowed);
+        if (context != null && context.word != null) {
             RangeBuilder.expect("options", context.word);
         }
-        for (BiplaneSqlParser.BackupOptionContext option : context.backupOption()) {
+    }
+
+    BackupOptions(
+            List<BiplaneSqlParser.BackupOptionContext> options,
+            String statement,
+            List<String> allowed) {
+        for (BiplaneSqlParser.BackupOptionContext option : options) {
             String name = Names.text(option.name());
             String hint = statement + " takes: " + String.join(", ", allowed) + ".";
             if (UNSUPPORTED.contains(name)) {

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Parse trees of statements on jobs to queries and {@link JobStatement}s. */
+/** Parse trees of statements on jobs and schedules to queries and {@link JobStatement}s. */
 @NullMarked
 final class JobBuilder {
     private final ExprBuilder exprs;
@@ -30,24 +30,54 @@ final class JobBuilder {
         if (context.showJobs() != null) {
             return shown(context.showJobs());
         }
-        Statement.Select ids = ids(context.expr(), context.select());
         if (context.SHOW() != null) {
             RangeBuilder.expect("complete", context.name());
-            return new JobStatement.AwaitJobs(ids);
+            return new JobStatement.AwaitJobs(ids(context.expr(), context.select()));
         }
-        return new JobStatement.ControlJobs(
-                JobStatement.Command.valueOf(context.getStart().getText().toUpperCase(Locale.ROOT)),
-                ids);
+        String command = context.getStart().getText().toUpperCase(Locale.ROOT);
+        return context.jobIds() != null
+                ? new JobStatement.ControlJobs(
+                        JobStatement.Command.valueOf(command), ids(context.jobIds(), true))
+                : new JobStatement.ControlSchedules(
+                        JobStatement.ScheduleCommand.valueOf(command), ids(context.scheduleIds()));
     }
 
     Statement.Select shown(BiplaneSqlParser.ShowJobsContext context) {
-        Optional<Expr> filter = context.expr() == null && context.select() == null
-                ? Optional.empty()
-                : Optional.of(isIn("job_id", ids(context.expr(), context.select())));
+        if (context.SCHEDULES() != null || context.scheduleIds() != null) {
+            return select(
+                    List.of(new Query.Star(Optional.empty(), position)),
+                    Optional.of(table("schedules")),
+                    Optional.ofNullable(context.scheduleIds())
+                            .map(named -> isIn("id", ids(named))));
+        }
         return select(
-                JobStatement.SHOWN_COLUMNS.stream().map(this::column).toList(),
+                JobStatement.SHOWN_COLUMNS.stream()
+                        .map(name -> item(column(name)))
+                        .toList(),
                 Optional.of(table("jobs")),
-                filter);
+                Optional.ofNullable(context.jobIds())
+                        .map(named -> isIn("job_id", ids(named, false))));
+    }
+
+    /** @param skipsFinished whether FOR SCHEDULE means only the jobs that have not finished */
+    private Statement.Select ids(BiplaneSqlParser.JobIdsContext context, boolean skipsFinished) {
+        if (context.scheduleIds() == null) {
+            return ids(context.expr(), context.select());
+        }
+        Expr ofSchedules = isIn("created_by_id", ids(context.scheduleIds()));
+        Expr unfinished = new Expr.IsTest(column("finished"), Expr.TruthTest.NULL, false, position);
+        return select(
+                List.of(item(column("job_id"))),
+                Optional.of(table("jobs")),
+                Optional.of(
+                        skipsFinished
+                                ? new Expr.Binary(
+                                        Expr.BinaryOperator.AND, ofSchedules, unfinished, position)
+                                : ofSchedules));
+    }
+
+    private Statement.Select ids(BiplaneSqlParser.ScheduleIdsContext context) {
+        return ids(context.expr(), context.select());
     }
 
     private Statement.Select ids(
@@ -60,7 +90,7 @@ final class JobBuilder {
                 exprs.expr(one),
                 new Expr.TypeName("int8", List.of(), false, position),
                 Names.position(one));
-        return select(List.of(id), Optional.empty(), Optional.empty());
+        return select(List.of(item(id)), Optional.empty(), Optional.empty());
     }
 
     private Expr isIn(String column, Statement.Select ids) {
@@ -76,16 +106,18 @@ final class JobBuilder {
         return new Expr.ColumnName(List.of(), name, position);
     }
 
+    private static Query.Item item(Expr value) {
+        return new Query.Value(value, Optional.empty());
+    }
+
     private Query.Source table(String name) {
         return new Query.Table(
                 new Query.TableName(List.of("crdb_internal", name), position), Optional.empty());
     }
 
     private Statement.Select select(
-            List<Expr> values, Optional<Query.Source> from, Optional<Expr> where) {
-        List<Query.Item> items = values.stream()
-                .<Query.Item>map(value -> new Query.Value(value, Optional.empty()))
-                .toList();
+            List<Query.Item> items, Optional<Query.Source> from, Optional<Expr> where) {
+
         return new Statement.Select(
                 List.of(),
                 new Query.Block(

@@ -3,6 +3,7 @@ package io.biplane.sql.parse;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.Query.Item;
@@ -67,6 +68,9 @@ public final class Unparser {
         }
         if (statement instanceof BackupStatement backup) {
             return BackupUnparser.unparse(backup);
+        }
+        if (statement instanceof CreateSchedule create) {
+            return ScheduleSyntax.unparse(create);
         }
         if (statement instanceof JobStatement jobs) {
             return jobs.tag() + " " + QueryUnparser.unparse(jobs.ids());

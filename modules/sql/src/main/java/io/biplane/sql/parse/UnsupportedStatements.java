@@ -123,7 +123,6 @@ final class UnsupportedStatements {
                     "comment",
                     "create changefeed",
                     "create function",
-                    "create schedule",
                     "show range",
                     "show sessions"));
 

@@ -133,6 +133,11 @@ public final class CatalogTables {
         return find(COCKROACH_SCHEMA, "jobs").orElseThrow();
     }
 
+    /** {@code crdb_internal.schedules}, likewise. */
+    public static TableDescriptor schedules() {
+        return find(COCKROACH_SCHEMA, "schedules").orElseThrow();
+    }
+
     /** Rows of a table's visible columns, with its {@code tableoid} added. */
     public static List<Object[]> withTableOid(TableDescriptor table, List<Object[]> rows) {
         return rows.stream()

@@ -41,6 +41,10 @@ final class JobStatementRunner {
             return bounds.awaitChange(statement.tag(), port.control(control.command(), ids))
                     .map(done -> StatementResult.done(statement.tag() + " " + ids.size(), work));
         }
+        if (statement instanceof JobStatement.ControlSchedules control) {
+            return bounds.awaitChange(statement.tag(), port.control(control.command(), ids))
+                    .map(count -> StatementResult.done(statement.tag() + " " + count, work));
+        }
         return bounds.cancellation()
                 .orCancelled(shown(ids).flatMap(this::awaitFinished).flatMap(done -> shown(ids)))
                 .map(rows -> StatementResult.rows(

@@ -3,6 +3,7 @@ package io.biplane.sql.session;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -199,12 +201,21 @@ final class QueryRunner {
 
     /** Reads the system tables of the plan whose rows are stored in the cluster. */
     private Promise<?> fetch(PhysicalPlan plan) {
-        TableDescriptor jobs = CatalogTables.jobs();
-        return plan.tables().stream().anyMatch(table -> table.id() == jobs.id())
-                ? bounds.cancellation()
-                        .orCancelled(controlPlane.jobs().jobs())
-                        .then(rows -> view.use(jobs, rows))
-                : Promise.ready(true);
+        return fetch(plan, CatalogTables.jobs(), JobPort::jobs)
+                .flatMap(done -> fetch(plan, CatalogTables.schedules(), JobPort::schedules));
+    }
+
+    private Promise<Boolean> fetch(
+            PhysicalPlan plan,
+            TableDescriptor table,
+            Function<JobPort, Promise<List<Object[]>>> read) {
+        if (plan.tables().stream().noneMatch(used -> used.id() == table.id())) {
+            return Promise.ready(true);
+        }
+        return bounds.cancellation()
+                .orCancelled(read.apply(controlPlane.jobs()))
+                .then(rows -> view.use(table, rows))
+                .map(rows -> true);
     }
 
     /** Who would work on which parts of a query, and what they would be sent; one line each. */

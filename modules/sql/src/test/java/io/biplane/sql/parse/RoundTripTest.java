@@ -126,6 +126,11 @@ class RoundTripTest {
                                 "SHOW JOB WHEN COMPLETE 1 + 2",
                                 "SHOW JOBS VALUES (1), (2)",
                                 "CANCEL JOB $1",
+                                "CANCEL JOBS FOR SCHEDULE 1",
+                                "SHOW SCHEDULES FOR BACKUP",
+                                "DROP SCHEDULES SELECT id FROM [SHOW SCHEDULE 1]",
+                                "CREATE SCHEDULE FOR BACKUP INTO 'x' RECURRING '@daily' FULL BACKUP ALWAYS",
+                                "CREATE SCHEDULE IF NOT EXISTS s FOR BACKUP TABLE t INTO 'x' WITH revision_history RECURRING 'y' WITH SCHEDULE OPTIONS (first_run = 'now', ignore_existing_backups)",
                                 "PAUSE JOBS (SELECT job_id job FROM [SHOW JOBS] j)",
                                 "EXECUTE p (1, 'x', NULL)",
                                 "DEALLOCATE ALL")

@@ -39,4 +39,9 @@ public record ControlContext(
                 server,
                 timers);
     }
+
+    /** The same ports in the name of another user. */
+    public ControlContext as(String other) {
+        return new ControlContext(other, kv, ranges, bulk, coordinator, server, timers);
+    }
 }

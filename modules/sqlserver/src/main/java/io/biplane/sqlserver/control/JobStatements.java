@@ -17,9 +17,8 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
 
-/** SHOW, PAUSE, RESUME and CANCEL JOBS. Source of the errors: CockroachDB {@code pkg/jobs}. */
+/** The statements on jobs and schedules. Source of the errors: CockroachDB {@code pkg/jobs}. */
 @NullMarked
 final class JobStatements implements JobPort {
     private static final long NANOS_PER_MICRO = 1_000L;
@@ -31,18 +30,18 @@ final class JobStatements implements JobPort {
 
     private final ControlContext context;
     private final Jobs jobs;
-    private final Supplier<Promise<Boolean>> isAdmin;
+    private final NodeControlPlane plane;
 
-    /** @param isAdmin whether the context's user is a member of admin */
-    JobStatements(ControlContext context, Supplier<Promise<Boolean>> isAdmin) {
+    /** @param plane knows whether the context's user is a member of admin */
+    JobStatements(ControlContext context, NodeControlPlane plane) {
         this.context = context;
         this.jobs = new Jobs(context);
-        this.isAdmin = isAdmin;
+        this.plane = plane;
     }
 
     @Override
     public Promise<List<Object[]>> jobs() {
-        return isAdmin.get()
+        return plane.isAdmin()
                 .flatMap(seesAll -> Transactions.run(context.kv(), jobs::all)
                         .map(all -> all.stream()
                                 .filter(job -> seesAll || job.user().equals(context.user()))
@@ -77,13 +76,24 @@ final class JobStatements implements JobPort {
     }
 
     @Override
+    public Promise<List<Object[]>> schedules() {
+        return plane.checkAdmin("SHOW SCHEDULES").flatMap(allowed -> new Schedules(context).rows());
+    }
+
+    @Override
+    public Promise<Integer> control(JobStatement.ScheduleCommand command, List<Long> ids) {
+        return plane.checkAdmin(command + " SCHEDULES")
+                .flatMap(allowed -> new Schedules(context).control(command, ids));
+    }
+
+    @Override
     public Promise<?> awaitFinished(long id) {
         return jobs.await(id, JobStatus::isFinished);
     }
 
     @Override
     public Promise<?> control(JobStatement.Command command, List<Long> ids) {
-        return isAdmin.get()
+        return plane.isAdmin()
                 .flatMap(controlsAll -> Transactions.run(
                         context.kv(),
                         transaction -> control(transaction, command, ids, controlsAll)))

@@ -100,7 +100,7 @@ public final class NodeControlPlane
 
     @Override
     public JobPort jobs() {
-        return new JobStatements(context, this::isAdmin);
+        return new JobStatements(context, this);
     }
 
     @Override
@@ -129,7 +129,7 @@ public final class NodeControlPlane
         return user.equals(UserRecord.ROOT) || user.equals(ControlContext.NODE_USER);
     }
 
-    private Promise<Boolean> isAdmin() {
+    Promise<Boolean> isAdmin() {
         if (isTrusted(context.user())) {
             return Promise.ready(true);
         }

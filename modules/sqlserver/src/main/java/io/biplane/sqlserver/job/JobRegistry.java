@@ -82,12 +82,12 @@ public final class JobRegistry {
      * @param isDraining then it takes only the jobs that its own sessions have created
      */
     public void onPoll(
-            List<JobQueue.Entry> due,
+            List<JobQueue.JobEntry> due,
             SortedMap<NodeId, InstanceRecord> instances,
             boolean isDraining) {
         TreeMap<Long, Attempt> superseded = new TreeMap<>(attempts);
         int adoptionsLeft = isDraining ? 0 : ADOPTIONS_MAX;
-        for (JobQueue.Entry entry : due) {
+        for (JobQueue.JobEntry entry : due) {
             Attempt attempt = attempts.get(entry.id());
             Optional<NodeId> coordinator = entry.claim().coordinator();
             if (attempt != null) {
@@ -105,7 +105,7 @@ public final class JobRegistry {
     }
 
     /** A poll that began before the claim shows an earlier run. */
-    private static boolean mayContinue(JobRecord claimed, JobQueue.Entry entry) {
+    private static boolean mayContinue(JobRecord claimed, JobQueue.JobEntry entry) {
         return entry.claim().run() < claimed.claim().run()
                 || entry.claim().equals(claimed.claim()) && entry.status() == claimed.status();
     }

@@ -2,7 +2,8 @@
  * Runs a virtual cluster's jobs: work that outlives its statement, its session and its node.
  *
  * <p>Entry types: {@link io.biplane.sqlserver.job.JobType}, which a kind of job implements, and
- * {@link io.biplane.sqlserver.job.JobRegistry}, of which each SQL server has one. Statements create
+ * {@link io.biplane.sqlserver.job.JobRegistry}, of which each SQL server has one.
+ * {@link io.biplane.sqlserver.job.JobScheduler} starts the jobs of schedules. Statements create
  * jobs through {@link io.biplane.sqlserver.control.Jobs}.
  *
  * <p>Invariants: each attempt increments the run number in the job's row, and writes the row only

@@ -14,8 +14,8 @@ import org.jspecify.annotations.NullMarked;
 import java.util.Optional;
 
 /**
- * An index of the active jobs by the time at which they are due. It is written in the transaction
- * that writes the job.
+ * An index of the active jobs and schedules by the time at which they are due. It is written in the
+ * transaction that writes their rows.
  *
  * <p>The table directly precedes {@code system.sql_instances}, and its keys descend by time. So the
  * scan with which a SQL server polls its peers also covers the entries that are due, and no others.
@@ -25,12 +25,32 @@ public final class JobQueue {
     private static final long TABLE_ID = 45;
     private static final long FORMAT = 1;
 
+    /** In place of a job's status. */
+    private static final String SCHEDULE = "SCHEDULE";
+
     private final StoredTable stored;
 
+    public sealed interface Entry {
+        long dueAtNanos();
+
+        long id();
+    }
+
+    /** A schedule that is not paused. */
+    public record ScheduleEntry(long dueAtNanos, long id) implements Entry {
+        static Optional<ScheduleEntry> of(ScheduleRecord schedule) {
+            return schedule.isPaused()
+                    ? Optional.empty()
+                    : Optional.of(new ScheduleEntry(
+                            schedule.nextRunAtNanos().getAsLong(), schedule.id()));
+        }
+    }
+
     /** What a SQL server needs to decide whether to read a job's row. */
-    public record Entry(long dueAtNanos, long id, JobStatus status, JobClaim claim) {
-        static Optional<Entry> of(JobRecord job) {
-            return Optional.of(new Entry(job.dueAtNanos(), job.id(), job.status(), job.claim()))
+    public record JobEntry(long dueAtNanos, long id, JobStatus status, JobClaim claim)
+            implements Entry {
+        static Optional<JobEntry> of(JobRecord job) {
+            return Optional.of(new JobEntry(job.dueAtNanos(), job.id(), job.status(), job.claim()))
                     .filter(entry -> entry.status().isActive());
         }
     }
@@ -62,7 +82,10 @@ public final class JobQueue {
     public Entry read(Key key, byte[] value) {
         Object[] row = stored.row(key, value);
         SystemRows.checkFormat(stored, row[2], FORMAT);
-        return new Entry(
+        if (row[3].equals(SCHEDULE)) {
+            return new ScheduleEntry(-(Long) row[0], (Long) row[1]);
+        }
+        return new JobEntry(
                 -(Long) row[0],
                 (Long) row[1],
                 JobStatus.valueOf((String) row[3]),
@@ -80,7 +103,10 @@ public final class JobQueue {
         return claim.coordinator().map(NodeId::value).orElse(0);
     }
 
-    void replace(KvTransaction transaction, Optional<Entry> before, Optional<Entry> after) {
+    void replace(
+            KvTransaction transaction,
+            Optional<? extends Entry> before,
+            Optional<? extends Entry> after) {
         if (!before.equals(after)) {
             before.ifPresent(entry -> transaction.delete(stored.key(row(entry))));
             after.map(JobQueue::row)
@@ -89,13 +115,15 @@ public final class JobQueue {
     }
 
     private static Object[] row(Entry entry) {
-        return new Object[] {
-            -entry.dueAtNanos(),
-            entry.id(),
-            FORMAT,
-            entry.status().name(),
-            coordinator(entry.claim()),
-            entry.claim().run()
-        };
+        return entry instanceof JobEntry job
+                ? new Object[] {
+                    -job.dueAtNanos(),
+                    job.id(),
+                    FORMAT,
+                    job.status().name(),
+                    coordinator(job.claim()),
+                    job.claim().run()
+                }
+                : new Object[] {-entry.dueAtNanos(), entry.id(), FORMAT, SCHEDULE, 0L, 0L};
     }
 }

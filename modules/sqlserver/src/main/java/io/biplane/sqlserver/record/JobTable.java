@@ -66,7 +66,7 @@ public final class JobTable {
 
     /** The tables of the job framework. Their rows make sense in their own cluster only. */
     public static List<Span> spans(TenantId tenant) {
-        return List.of(span(tenant), JobQueue.span(tenant));
+        return List.of(span(tenant), ScheduleTable.span(tenant), JobQueue.span(tenant));
     }
 
     /** All rows. */
@@ -116,7 +116,7 @@ public final class JobTable {
     public void insert(KvTransaction transaction, JobRecord job) {
         Object[] row = row(job, job.createdAtNanos());
         transaction.insert(stored.key(row), stored.value(row));
-        queue.replace(transaction, Optional.empty(), JobQueue.Entry.of(job));
+        queue.replace(transaction, Optional.empty(), JobQueue.JobEntry.of(job));
     }
 
     /** Replaces the row that {@code transaction} has read as {@code before}. */
@@ -124,7 +124,7 @@ public final class JobTable {
             KvTransaction transaction, JobRecord before, JobRecord after, long nowNanos) {
         Object[] row = row(after, nowNanos);
         transaction.put(stored.key(row), stored.value(row));
-        queue.replace(transaction, JobQueue.Entry.of(before), JobQueue.Entry.of(after));
+        queue.replace(transaction, JobQueue.JobEntry.of(before), JobQueue.JobEntry.of(after));
     }
 
     private static Object[] row(JobRecord job, long modifiedAtNanos) {

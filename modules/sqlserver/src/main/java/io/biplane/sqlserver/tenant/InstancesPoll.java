@@ -31,7 +31,12 @@ final class InstancesPoll {
     /** Whether a poll has shown an entry. Until then the scan needs no bound by time. */
     private boolean hasQueue;
 
-    record Rows(SortedMap<NodeId, InstanceRecord> instances, List<JobQueue.Entry> due) {}
+    record Rows(SortedMap<NodeId, InstanceRecord> instances, List<JobQueue.Entry> due) {
+        /** The due entries of one kind. */
+        <T extends JobQueue.Entry> List<T> due(Class<T> kind) {
+            return due.stream().filter(kind::isInstance).map(kind::cast).toList();
+        }
+    }
 
     InstancesPoll(TenantId tenant) {
         this.tenant = tenant;

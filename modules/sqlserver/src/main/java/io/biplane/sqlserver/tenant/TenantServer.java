@@ -37,6 +37,8 @@ import io.biplane.sqlserver.flow.FlowRegistry;
 import io.biplane.sqlserver.flow.FlowServer;
 import io.biplane.sqlserver.job.JobRegistry;
 import io.biplane.sqlserver.job.JobRunner;
+import io.biplane.sqlserver.job.JobScheduler;
+import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.sqlserver.session.SessionSetup;
@@ -80,6 +82,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final Timers sleeps;
     private final InstancesPoll instances;
     private final JobRegistry jobs;
+    private final JobScheduler scheduler;
     private final StatisticsFlush statistics;
     private final FlowRegistry registry;
     private final ActorRef<FlowServer.Command> flowServer;
@@ -159,6 +162,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 setup.jobTypes(),
                 context.messageAdapter(
                         JobRunner.Stopped.class, TenantServerProtocol.JobStopped::new));
+        this.scheduler = new JobScheduler(own, setup.jobTypes());
         this.instance = new SqlInstance(setup, own, kv);
         this.zones = new ZoneReconciler(own);
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
@@ -265,15 +269,23 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             onRowsRead(waiters);
             if (!state.isStarting() && !state.isLeaving()) {
                 zones.onPoll(rows.zones(), rows.descriptors());
-                // Other servers take a claim for dead if its node has no row.
-                if (leases.held().isPresent()) {
-                    jobs.onPoll(polled.due(), rows.instances(), drainer.isDraining());
-                }
+                startDue(polled);
             }
         } else {
             reads.onFailure();
             if (!state.isLeaving()) {
                 timers.startSingleTimer(TenantServerProtocol.Timer.RETRY, RETRY_DELAY);
+            }
+        }
+    }
+
+    /** Only with a lease: other servers take a claim for dead if its node has no row. */
+    private void startDue(InstancesPoll.Rows polled) {
+        if (leases.held().isPresent()) {
+            jobs.onPoll(
+                    polled.due(JobQueue.JobEntry.class), polled.instances(), drainer.isDraining());
+            if (!drainer.isDraining()) {
+                polled.due(JobQueue.ScheduleEntry.class).forEach(scheduler::onDue);
             }
         }
     }

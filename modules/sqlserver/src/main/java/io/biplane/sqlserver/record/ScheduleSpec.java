@@ -1,0 +1,26 @@
+package io.biplane.sqlserver.record;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The part of a schedule that never changes.
+ *
+ * @param jobType the type of the jobs that it starts
+ * @param command what it runs, as SHOW SCHEDULES prints it; must hold no credentials
+ * @param partnerId a schedule that is dropped together with it, or 0
+ */
+@NullMarked
+public record ScheduleSpec(
+        String label,
+        String jobType,
+        String command,
+        Cron recurrence,
+        Overlap onPreviousRunning,
+        long partnerId) {
+    /** What a schedule does when it is due and its last job has not finished. */
+    public enum Overlap {
+        START,
+        SKIP,
+        WAIT
+    }
+}
