@@ -101,6 +101,12 @@ public final class DemoFlags {
     private Optional<Path> sockets = Optional.empty();
 
     @Option(
+            names = "--external-io-dir",
+            paramLabel = "DIR",
+            description = "Keep nodelocal:// backups in this folder, so that another demo can restore them.")
+    private Optional<Path> externalIo = Optional.empty();
+
+    @Option(
             names = {"-e", "--execute"},
             paramLabel = "LINE",
             description = "Execute a statement or a prompt command, then exit. Repeatable.")
@@ -164,7 +170,7 @@ public final class DemoFlags {
     private Files files(CliEnvironment environment) {
         Optional<Path> kept = certificates.or(
                 () -> environment.variable("HOME").map(home -> Path.of(home, ".biplane", "certs")));
-        return new Files(urlFile, kept, sockets);
+        return new Files(urlFile, kept, sockets, externalIo);
     }
 
     private static long seed(String text) {

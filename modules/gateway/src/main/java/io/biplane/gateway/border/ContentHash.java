@@ -6,10 +6,10 @@ import io.biplane.sql.types.Bytes;
 import java.nio.ByteBuffer;
 
 /** Hash of bytes for the trace, eight at a time. */
-final class ContentHash {
+public final class ContentHash {
     private ContentHash() {}
 
-    static long of(long connection, Bytes bytes) {
+    public static long of(long connection, Bytes bytes) {
         ByteBuffer rest = ByteBuffer.wrap(bytes.array());
         long hash = Hashes.fold(connection, rest.remaining());
         while (rest.remaining() >= Long.BYTES) {

@@ -1,5 +1,7 @@
 package io.biplane.gateway.live;
 
+import io.biplane.gateway.folder.RealFolder;
+
 import io.biplane.gateway.border.Border;
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
@@ -44,6 +46,10 @@ public final class LiveSession implements AutoCloseable {
     private final SocketServer sockets;
     private final Recorder recorder;
     private final Thread thread;
+
+    /** Carries out the pending requests for the real external I/O folder. */
+ private final Optional<Runnable> serveFiles;
+
     private final Optional<WebConsole> web;
     /** When what is due next. */
     private final Due due = new Due();
@@ -88,6 +94,7 @@ public final class LiveSession implements AutoCloseable {
         PacerTempo[] made = new PacerTempo[1];
         this.world = new SessionWorld(plan, cluster -> made[0] = tempo(cluster, plan.home()));
         this.tempo = made[0];
+ this.serveFiles = world.folder().map(boundary -> boundary.serveFrom(new RealFolder(Path.of(plan.externalIoDir().orElseThrow()))));
         this.recorder = new Recorder(recording, plan, listener::trouble);
         Simulation simulation = world.simulation();
         this.sockets = new SocketServer(
@@ -111,7 +118,8 @@ public final class LiveSession implements AutoCloseable {
         web.ifPresent(console -> console.watch(cluster, home));
         return new PacerTempo(
                 simulation, clock, () -> exchanges.isAnyDue(simulation.nowNanos()), () -> {
-                    markIfDue();
+                    serveFiles.ifPresent(Runnable::run);
+ markIfDue();
                     web.ifPresent(this::lookIfDue);
                 });
     }

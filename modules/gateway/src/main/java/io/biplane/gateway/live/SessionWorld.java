@@ -1,5 +1,8 @@
 package io.biplane.gateway.live;
 
+import io.biplane.gateway.folder.FolderBoundary;
+import java.util.Optional;
+
 import io.biplane.gateway.border.Border;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.Tempo;
@@ -28,6 +31,7 @@ import java.util.function.Function;
 final class SessionWorld implements AutoCloseable {
     private final LiveRun run;
     private final Border border;
+    private final Optional<FolderBoundary> folder;
     private final Console console;
     private final News news = new News();
 
@@ -43,6 +47,7 @@ final class SessionWorld implements AutoCloseable {
         SimCluster cluster = run.clusters().all().get(0);
         LinkSpec link = LinkSpec.of(scenario.environment().network().clients());
         this.border = new Border(cluster, link, plan.home());
+ this.folder = plan.externalIoDir().map(any -> new FolderBoundary(cluster));
         this.console = new Console(
                 run,
                 new StepReader("\\fault", plan.scenario(), scenario, run.clusters()::rangeCount),
@@ -82,7 +87,11 @@ final class SessionWorld implements AutoCloseable {
         return border;
     }
 
-    Console console() {
+    Optional<FolderBoundary> folder() {
+ return folder;
+ }
+
+ Console console() {
         return console;
     }
 

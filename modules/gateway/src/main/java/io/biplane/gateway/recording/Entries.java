@@ -1,5 +1,8 @@
 package io.biplane.gateway.recording;
 
+import io.biplane.sqlserver.files.FileReply;
+import io.biplane.gateway.folder.FolderBoundary;
+
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.invariant.InvariantViolation;
@@ -35,6 +38,7 @@ final class Entries {
     private static final int HUNG_UP = 4;
     private static final int CONNECTED_LOCALLY = 5;
     private static final int CONNECTED_WITH_SECRETS = 6;
+    private static final int FILE_REPLY = 7;
 
     private Entries() {}
 
@@ -61,6 +65,8 @@ final class Entries {
                 .text(input.channel());
         if (input.payload() instanceof BorderInput border) {
             write(border, out);
+        } else if (input.payload() instanceof FolderBoundary.Input file) {
+            FileReply.write(file.reply(), out.u8(FILE_REPLY).varint(file.id()));
         } else {
             out.u8(TEXT).text((String) input.payload());
         }
@@ -120,6 +126,7 @@ final class Entries {
             case RECEIVED -> new BorderInput.Received(in.varint(), Bytes.wrap(in.varBytes()));
             case READ -> new BorderInput.Read(in.varint(), in.varint32());
             case HUNG_UP -> new BorderInput.HungUp(in.varint());
+ case FILE_REPLY -> new FolderBoundary.Input(in.varint(), FileReply.read(in));
             default -> throw new UnreadableRecording("it has an input of unknown kind " + kind);
         };
     }

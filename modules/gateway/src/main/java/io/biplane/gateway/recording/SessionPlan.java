@@ -1,5 +1,7 @@
 package io.biplane.gateway.recording;
 
+import java.util.Optional;
+
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 
@@ -16,6 +18,7 @@ import java.util.List;
  * @param seed where every draw comes from
  * @param home virtual cluster that clients without a wish come to
  * @param setUp statements carried out before anybody may connect, in order
+ * @param externalIoDir the real folder behind {@code nodelocal://}; a replay does not open it
  */
 public record SessionPlan(
         String build,
@@ -23,9 +26,14 @@ public record SessionPlan(
         String scenario,
         long seed,
         String home,
-        List<Statement> setUp) {
+        List<Statement> setUp, Optional<String> externalIoDir) {
     public SessionPlan {
         setUp = List.copyOf(setUp);
+    }
+
+    /** A plan without a real folder. */
+    public SessionPlan(String build, String flags, String scenario, long seed, String home, List<Statement> setUp) {
+        this(build, flags, scenario, seed, home, setUp, Optional.empty());
     }
 
     /**
@@ -39,6 +47,7 @@ public record SessionPlan(
     void write(ByteWriter out) {
         out.text(build).text(flags).text(scenario).i64(seed).text(home).varint(setUp.size());
         setUp.forEach(statement -> out.text(statement.virtualCluster()).text(statement.sql()));
+        externalIoDir.ifPresent(out::text);
     }
 
     static SessionPlan read(ByteReader in) {
@@ -51,6 +60,7 @@ public record SessionPlan(
         for (int left = in.count(2); left > 0; left--) {
             setUp.add(new Statement(in.text(), in.text()));
         }
-        return new SessionPlan(build, flags, scenario, seed, home, setUp);
+        Optional<String> externalIoDir = in.atEnd() ? Optional.empty() : Optional.of(in.text());
+ return new SessionPlan(build, flags, scenario, seed, home, setUp, externalIoDir);
     }
 }

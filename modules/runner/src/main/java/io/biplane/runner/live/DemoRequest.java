@@ -76,6 +76,7 @@ public record DemoRequest(
      * @param certificates folder of the server's certificate, which is made if there is none; empty
      *     for one that goes with the session
      * @param sockets folder of unix sockets; empty for none
+     * @param externalIo folder behind {@code nodelocal://}; empty for the simulated disks
      */
-    public record Files(Optional<Path> url, Optional<Path> certificates, Optional<Path> sockets) {}
+    public record Files(Optional<Path> url, Optional<Path> certificates, Optional<Path> sockets, Optional<Path> externalIo) {}
 }

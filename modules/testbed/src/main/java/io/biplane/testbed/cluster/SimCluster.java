@@ -1,5 +1,9 @@
 package io.biplane.testbed.cluster;
 
+import java.util.function.Function;
+import io.biplane.kernel.host.HostServices;
+import io.biplane.node.files.LocalFolder;
+
 import akka.actor.typed.ActorSystem;
 
 import com.typesafe.config.Config;
@@ -278,6 +282,11 @@ public final class SimCluster {
     /** The store behind {@code s3://}, which the clusters of a simulation share. */
     public ObjectStore objectStore() {
         return files.objectStore();
+    }
+
+    /** Replaces the external I/O folders on the simulated disks, for processes booted later. */
+    public void externalIoFolders(Function<HostServices, LocalFolder> folders) {
+        files = new FileService.Places(files.objectStore(), folders);
     }
 
     FileService.Places files() {
