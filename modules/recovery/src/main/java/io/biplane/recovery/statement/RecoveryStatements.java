@@ -1,10 +1,11 @@
 package io.biplane.recovery.statement;
 
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.cli.Session;
+import io.biplane.recovery.storage.ExternalConnections;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.exec.Promise;
@@ -28,6 +29,9 @@ public final class RecoveryStatements implements RecoveryPort {
         if (statement instanceof CreateSchedule) {
             return ScheduleCreation.COLUMNS;
         }
+        if (statement instanceof ConnectionStatement connection) {
+            return ExternalConnections.columns(connection);
+        }
         throw InvariantViolation.noCase(statement);
     }
 
@@ -38,6 +42,9 @@ public final class RecoveryStatements implements RecoveryPort {
         }
         if (statement instanceof CreateSchedule create) {
             return new ScheduleCreation(context, create, session.database()).run();
+        }
+        if (statement instanceof ConnectionStatement connection) {
+            return new ExternalConnections(context).run(connection);
         }
         throw InvariantViolation.noCase(statement);
     }

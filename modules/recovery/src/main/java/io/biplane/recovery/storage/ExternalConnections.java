@@ -1,24 +1,116 @@
 package io.biplane.recovery.storage;
 
 import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Key;
+import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.RowCodec;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** A virtual cluster's external connections: names for storage URIs. */
 public final class ExternalConnections {
+    private static final List<ControlReply.Column> COLUMNS = List.of(
+            new ControlReply.Column("connection_name", SqlType.STRING),
+            new ControlReply.Column("connection_uri", SqlType.STRING),
+            new ControlReply.Column("connection_type", SqlType.STRING));
+
     private final ControlContext context;
     private final TenantId owner;
 
     public ExternalConnections(ControlContext context) {
         this.context = context;
         this.owner = context.server().tenant();
+    }
+
+    public static List<ControlReply.Column> columns(ConnectionStatement statement) {
+        return statement.isChange() ? List.of() : COLUMNS;
+    }
+
+    public Promise<ControlReply> run(ConnectionStatement statement) {
+        if (statement instanceof ConnectionStatement.Create create) {
+            return create(create);
+        }
+        if (statement instanceof ConnectionStatement.Drop drop) {
+            return Transactions.run(
+                    context.kv(),
+                    transaction -> find(transaction, drop.name()).map(uri -> {
+                        transaction.delete(StorageTables.connection(owner, drop.name()));
+                        return ControlReply.Done.DONE;
+                    }));
+        }
+        if (statement instanceof ConnectionStatement.Show show) {
+            return Transactions.run(
+                            context.kv(),
+                            transaction -> show.name()
+                                    .map(name -> find(transaction, name)
+                                            .map(uri -> List.<Object[]>of(row(name, uri))))
+                                    .orElseGet(() -> all(transaction)))
+                    .map(rows -> new ControlReply.Rows(COLUMNS, rows));
+        }
+        throw InvariantViolation.noCase(statement);
+    }
+
+    /** The storage is read once, so that a wrong node id fails here and not in a backup. */
+    private Promise<ControlReply> create(ConnectionStatement.Create statement) {
+        StorageUri uri = StorageUri.parse(statement.uri()).forUser(context.user());
+        if (uri.scheme() == StorageUri.Scheme.EXTERNAL) {
+            throw SqlError.of(
+                            SqlState.UNCATEGORIZED,
+                            "unsupported scheme for an external connection: external")
+                    .hint("Give the URI of the storage itself, such as 's3://bucket/path'.")
+                    .toException();
+        }
+        if (!statement.name().matches("[\\p{L}\\p{N}_.-]+")) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "invalid external connection name \"" + statement.name() + "\"")
+                    .hint("It is part of a URI: use letters, digits, '_', '.' and '-'.")
+                    .toException();
+        }
+        return Folder.open(uri, context)
+                .flatMap(storage -> storage.read("connection-check"))
+                .flatMap(reached -> Transactions.run(
+                        context.kv(), transaction -> insert(transaction, statement, uri)));
+    }
+
+    private Promise<ControlReply> insert(
+            KvTransaction transaction, ConnectionStatement.Create statement, StorageUri uri) {
+        Key key = StorageTables.connection(owner, statement.name());
+        return transaction.get(List.of(key)).map(values -> {
+            if (values.get(0).isEmpty()) {
+                transaction.put(key, RowCodec.encode(uri.toString()));
+            } else if (!statement.isIfNotExists()) {
+                throw new SqlException(
+                        SqlState.DUPLICATE_OBJECT,
+                        "external connection with connection name '" + statement.name()
+                                + "' already exists");
+            }
+            return ControlReply.Done.DONE;
+        });
+    }
+
+    private Promise<List<Object[]>> all(KvTransaction transaction) {
+        return Transactions.scan(transaction, StorageTables.connections(owner), new ArrayList<>())
+                .map(rows -> rows.stream()
+                        .map(pair -> row(
+                                StorageTables.connectionName(owner, pair.key()),
+                                RowCodec.decodeOne(pair.value())))
+                        .toList());
+    }
+
+    private static Object[] row(String name, String uri) {
+        return new Object[] {name, uri, "STORAGE"};
     }
 
     /** The URI of a connection, which is never {@code external://}; fails with 42704. */

@@ -36,6 +36,7 @@ statement
     | showBackups
     | jobStatement
     | createSchedule
+    | externalConnection
     | transaction
     | virtualCluster
     | clusterSetting
@@ -273,6 +274,13 @@ createSchedule
     ;
 
 jobWord : JOB | JOBS | PAUSE | RESUME | CANCEL | SCHEDULE | SCHEDULES | RECURRING ;
+
+/** CONNECTION and CONNECTIONS are matched as names. */
+externalConnection
+    : CREATE EXTERNAL word=name (IF NOT EXISTS)? clusterName AS string
+    | DROP EXTERNAL word=name clusterName
+    | SHOW EXTERNAL word=name clusterName?
+    ;
 
 // ---- session ----
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 /** A statement on backups, their storage or their schedules. Only members of admin may run it. */
 @NullMarked
 public sealed interface RecoveryStatement extends Statement
-        permits CreateSchedule, BackupStatement {
+        permits CreateSchedule, BackupStatement, ConnectionStatement {
 
     /** The command tag. */
     String tag();

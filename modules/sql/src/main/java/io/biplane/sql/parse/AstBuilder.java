@@ -94,6 +94,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.JobStatementContext jobs) {
             return new JobBuilder(exprs, jobs).statement(jobs);
         }
+        if (kind instanceof BiplaneSqlParser.ExternalConnectionContext connection) {
+            return ConnectionSyntax.build(connection);
+        }
         if (kind instanceof BiplaneSqlParser.VirtualClusterContext cluster) {
             return ControlBuilder.virtualCluster(cluster);
         }

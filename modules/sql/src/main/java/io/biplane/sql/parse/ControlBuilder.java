@@ -106,7 +106,7 @@ final class ControlBuilder {
         }
     }
 
-    private static Name name(BiplaneSqlParser.ClusterNameContext context) {
+    static Name name(BiplaneSqlParser.ClusterNameContext context) {
         return context.string() == null
                 ? Names.name(context.name())
                 : new Name(Names.string(context.string()), Names.position(context));

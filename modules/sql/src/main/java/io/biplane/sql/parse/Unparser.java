@@ -2,6 +2,7 @@ package io.biplane.sql.parse;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.Expr;
@@ -74,6 +75,9 @@ public final class Unparser {
         }
         if (statement instanceof JobStatement jobs) {
             return jobs.tag() + " " + QueryUnparser.unparse(jobs.ids());
+        }
+        if (statement instanceof ConnectionStatement connection) {
+            return ConnectionSyntax.unparse(connection);
         }
         if (statement instanceof RangeStatement ranges) {
             return RangeUnparser.unparse(ranges);

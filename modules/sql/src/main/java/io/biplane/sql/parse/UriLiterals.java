@@ -1,15 +1,16 @@
 package io.biplane.sql.parse;
 
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import java.util.regex.Pattern;
 import io.biplane.base.redact.UriCredentials;
 
 import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.Interval;
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Redacts the credentials in the storage URIs of a script. The statements keep their effect,
