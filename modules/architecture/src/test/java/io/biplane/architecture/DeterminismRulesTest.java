@@ -35,7 +35,8 @@ class DeterminismRulesTest {
             "io.biplane.gateway.socket",
             "io.biplane.gateway.tls",
             "io.biplane.gateway.http",
-            "io.biplane.gateway.recording", "io.biplane.gateway.folder.RealFolder",
+            "io.biplane.gateway.recording",
+            "io.biplane.gateway.folder.RealFolder",
             "io.biplane.gateway.live.LiveSession",
             "io.biplane.gateway.demo.Prompt");
 

@@ -13,7 +13,6 @@ import io.biplane.runner.step.StepEffects;
 import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.RangeRef;
-import io.biplane.scenario.timeline.Refusal;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Unparser;
@@ -80,6 +79,7 @@ final class AdminVerbs {
         table.add(AdminVerb.SetSetting.class, this::set);
         table.add(AdminVerb.Sql.class, this::sql);
         table.add(AdminVerb.Split.class, this::split);
+        new BackupVerbs(world, waiting).addTo(table);
         table.add(AdminVerb.TransferLease.class, this::transferLease);
         table.add(AdminVerb.TransferLeadership.class, this::transferLeadership);
     }
@@ -448,7 +448,7 @@ final class AdminVerbs {
                 && !isWanted(error, firing);
     }
 
-    private static boolean isWanted(SqlError error, Firing firing) {
+    static boolean isWanted(SqlError error, Firing firing) {
         return firing.step()
                 .verb()
                 .refusal()
@@ -456,24 +456,26 @@ final class AdminVerbs {
                 .isPresent();
     }
 
+    /** Checks a step's error, or its lack of one, against {@code expect_error}. */
+    static void judge(Optional<SqlError> error, Firing firing) {
+        error.ifPresent(any -> firing.progress().refused());
+        if (error.isPresent() || firing.step().verb().refusal().isPresent()) {
+            firing.progress()
+                    .check(
+                            error.filter(one -> isWanted(one, firing)).isPresent()
+                                    ? Outcome.HELD
+                                    : Outcome.BROKEN,
+                            firing.demand(),
+                            error.map(AdminVerbs::text).orElse(NOT_REFUSED));
+        }
+    }
+
     private static void judge(
             StatementResult result, Optional<List<List<String>>> rows, Firing firing) {
         VerbExecutor.Progress progress = firing.progress();
         String name = firing.demand();
-        Optional<Refusal> refusal = firing.step().verb().refusal();
-        if (result.error().isPresent()) {
-            progress.refused();
-        }
-        if (refusal.isPresent()) {
-            boolean asWanted = result.error()
-                    .filter(error -> refusal.get().matches(error.code(), error.message()))
-                    .isPresent();
-            progress.check(
-                    asWanted ? Outcome.HELD : Outcome.BROKEN,
-                    name,
-                    result.error().map(AdminVerbs::text).orElse("was not refused"));
-        } else if (result.error().isPresent()) {
-            progress.check(Outcome.BROKEN, name, text(result.error().get()));
+        if (result.error().isPresent() || firing.step().verb().refusal().isPresent()) {
+            judge(result.error(), firing);
         } else if (Statements.isForgotten(result)) {
             progress.check(
                     Outcome.BROKEN,

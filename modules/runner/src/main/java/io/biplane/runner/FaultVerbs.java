@@ -16,6 +16,7 @@ import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
@@ -104,6 +105,7 @@ final class FaultVerbs {
         table.add(ProcessVerb.CrashSqlServer.class, this::crashServers);
         table.add(ClientFault.PauseClients.class, this::pauseClients);
         table.add(ClientFault.ConnectionStorm.class, this::reconnectAll);
+        table.add(ObjectStoreOutage.class, this::failObjectStore);
         table.add(MachineFault.ClockJump.class, this::jumpClock);
         table.add(MachineFault.ClockSkew.class, this::skewClock);
     }
@@ -464,6 +466,13 @@ final class FaultVerbs {
         world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
         world.loads().load(verb.load()).reconnect();
         firing.progress().complete();
+    }
+
+    void failObjectStore(ObjectStoreOutage verb, Firing firing) {
+        beganByChance(
+                firing,
+                of(firing).objectStoreOutage(world.clusters().objectStore()),
+                "no request went to the object store");
     }
 
     void skewClock(MachineFault.ClockSkew skew, Firing firing) {

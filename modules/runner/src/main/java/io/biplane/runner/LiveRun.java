@@ -49,7 +49,11 @@ public final class LiveRun implements AutoCloseable {
                 world.clusters()::machineOf,
                 (atNanos, host, change) -> voters.change(atNanos, host, change, world.clusters()));
         this.targets = new TargetResolver(
-                scenario, world.clusters(), world.loads()::gatewayOf, simulation()::random);
+                scenario,
+                world.clusters(),
+                world.loads()::gatewayOf,
+                world.jobs()::coordinator,
+                simulation()::random);
         this.executor = new VerbExecutor(world, new Waiting(simulation()), targets);
     }
 

@@ -61,6 +61,7 @@ public final class LoadChecks {
                     CLUSTER_ISOLATION,
                     EFFECTIVE_SETTINGS,
                     ZONES_OBEYED,
+                    RESTORES_EQUAL,
                     VERSION_ORDER ->
                 throw new IllegalArgumentException("not a check of a history: " + check.kind());
         };

@@ -45,6 +45,7 @@ final class TargetResolver {
     private final TableRanges tables;
     private final SimClusters clusters;
     private final UnaryOperator<String> gatewayOf;
+    private final Function<String, Optional<String>> coordinatorOf;
     /** Streams of random numbers by name. */
     private final Function<String, SimRandom> streams;
 
@@ -55,13 +56,16 @@ final class TargetResolver {
      * Over all clusters of a scenario.
      *
      * @param gatewayOf node of a client's session by the client's name; empty text when unknown
+     * @param coordinatorOf node that runs a job of a type
      * @param streams random numbers by the stream's name
      */
     TargetResolver(
             Scenario scenario,
             SimClusters clusters,
             UnaryOperator<String> gatewayOf,
+            Function<String, Optional<String>> coordinatorOf,
             Function<String, SimRandom> streams) {
+        this.coordinatorOf = coordinatorOf;
         this.scenario = scenario;
         this.clusters = clusters;
         this.tables = new TableRanges(scenario, clusters);
@@ -272,6 +276,9 @@ final class TargetResolver {
         if (target instanceof Target.Gateway gateway) {
             String node = gatewayOf.apply(gateway.load() + "-" + gateway.clientNumber());
             return node.isEmpty() ? List.of() : List.of(node);
+        }
+        if (target instanceof Target.Coordinator coordinator) {
+            return coordinatorOf.apply(coordinator.job().name()).stream().toList();
         }
         if (target instanceof Target.Clients clients) {
             return List.of(Loads.hostOf(clients.load()));

@@ -18,6 +18,7 @@ import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.LinkNoise;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -173,7 +174,8 @@ public final class Translation {
         boolean isUnfelt = verb instanceof MachineFault.OfClock
                 || verb instanceof MachineFault.TornTail
                 || verb instanceof MachineFault.LostSync
-                || verb instanceof MachineFault.DamageDisk;
+                || verb instanceof MachineFault.DamageDisk
+                || verb instanceof ObjectStoreOutage;
         return isUnfelt ? 0 : Action.STOPS;
     }
 
@@ -201,7 +203,11 @@ public final class Translation {
                 || verb instanceof AdminVerb.Split) {
             return Subject.RANGE;
         }
-        return verb instanceof AdminVerb.Sql ? Subject.VIRTUAL_CLUSTER : Subject.NODE;
+        return verb instanceof AdminVerb.Sql
+                        || verb instanceof AdminVerb.Backup
+                        || verb instanceof AdminVerb.Restore
+                ? Subject.VIRTUAL_CLUSTER
+                : Subject.NODE;
     }
 
     /** The workload a load asks for, on a table that is called as the load. */

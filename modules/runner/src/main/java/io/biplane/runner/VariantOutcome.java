@@ -412,6 +412,7 @@ final class VariantOutcome {
                 WatchedChecks.watched(world.clusters().isolation().checkCount());
             case EFFECTIVE_SETTINGS -> effectiveSettings(world);
             case VERSION_ORDER -> versionOrder(world);
+            case RESTORES_EQUAL -> world.restores().orElseThrow().finding(this::sinceZero);
             case ZONES_OBEYED -> WatchedChecks.ofEach(clusters, cluster -> zones(cluster, seen));
             case NO_LOST_WRITES,
                     LINEARIZABLE,

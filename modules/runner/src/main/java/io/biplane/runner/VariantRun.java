@@ -315,7 +315,11 @@ final class VariantRun implements AutoCloseable {
 
     private TargetResolver targets() {
         return new TargetResolver(
-                scenario, world.clusters(), loads::gatewayOf, simulation()::random);
+                scenario,
+                world.clusters(),
+                loads::gatewayOf,
+                world.jobs()::coordinator,
+                simulation()::random);
     }
 
     private Explainer explainer(TargetResolver targets, Reasons reasons, long endedNanos) {

@@ -20,10 +20,13 @@ import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.NetworkSpec;
 import io.biplane.scenario.model.NodeSpec;
+import io.biplane.scenario.model.ObjectStoreSpec;
 import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.testbed.backup.JobWatch;
+import io.biplane.testbed.backup.RestoreCheck;
 import io.biplane.testbed.client.LoadBalancer;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.OperationListener;
@@ -79,6 +82,10 @@ final class World {
     private final Map<String, Optional<ZoneConformance.Violation>> zoneViolations = new TreeMap<>();
 
     private final Loads loads;
+    private final JobWatch jobs;
+
+    /** Present if the scenario asks for {@code restores_equal}. */
+    private final Optional<RestoreCheck> restores;
 
     /**
      * What a world is made of.
@@ -126,6 +133,14 @@ final class World {
             simulation.trace().onMeasurement(settings);
         }
         setClocksAndDisks();
+        ObjectStoreSpec store = scenario.environment().objectStore();
+        clusters.objectStore().latency(store.latency());
+        clusters.objectStore().bandwidth(store.bytesPerSecond());
+        this.jobs = new JobWatch(simulation);
+        this.restores = scenario.expectations().always().stream()
+                .filter(check -> check.kind() == Check.Kind.RESTORES_EQUAL)
+                .findFirst()
+                .map(check -> new RestoreCheck(clusters, simulation));
         this.loads = new Loads(
                 clusters,
                 LinkSpec.of(links.clients()).withLoss(0),
@@ -397,6 +412,14 @@ final class World {
 
     private boolean isSecure(SimCluster cluster) {
         return scenario.clusters().get(clusters.all().indexOf(cluster)).secure();
+    }
+
+    JobWatch jobs() {
+        return jobs;
+    }
+
+    Optional<RestoreCheck> restores() {
+        return restores;
     }
 
     /** What the clients do. */

@@ -95,6 +95,7 @@ record Property(String group, String name, Pattern failure) {
             case RAFT_SAFETY,
                     VERSION_ORDER,
                     ZONES_OBEYED,
+                    RESTORES_EQUAL,
                     NO_LOST_WRITES,
                     LINEARIZABLE,
                     SERIALIZABLE,

@@ -103,7 +103,8 @@ public final class DemoFlags {
     @Option(
             names = "--external-io-dir",
             paramLabel = "DIR",
-            description = "Keep nodelocal:// backups in this folder, so that another demo can restore them.")
+            description =
+                    "Keep nodelocal:// backups in this folder, so that another demo can restore them.")
     private Optional<Path> externalIo = Optional.empty();
 
     @Option(

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,14 +21,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The walkthroughs of {@code docs/demo.md} and {@code docs/ranges.md}, command by command, with
- * psql where it is installed; the first with a client of our own elsewhere and in nightly builds,
- * which knows no passwords.
+ * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md} and {@code docs/backup.md},
+ * command by command, with psql where it is installed; the first with a client of our own elsewhere
+ * and in nightly builds, which knows no passwords.
  */
 @Timeout(600)
 class DemoWalkTest {
     private static final Pattern VARIABLE = Pattern.compile("(\\w+)=\"(.*)\"");
     private static final Pattern PSQL = Pattern.compile("psql \"([^\"]*)\" -c \"(.*)\"");
+
+    private static final Pattern CAPTURE =
+            Pattern.compile("\\$ (\\w+)=\\$\\(psql \"([^\"]*)\" -Atc \"(.*)\"\\)");
 
     @TempDir
     Path folder;
@@ -78,6 +82,26 @@ class DemoWalkTest {
         follow("ranges.md", "ranges", true);
     }
 
+    /** The recordings replay without the folder, do not create it, and hold no credentials. */
+    @Test
+    @Tag("slow")
+    void when_psqlIsInstalled_then_itRestoresABackupInASecondDemo() throws Exception {
+        assumeTrue(isInstalled("psql"));
+        follow("backup.md", "backup and restore", true);
+        Files.move(folder.resolve("backups"), folder.resolve("moved"));
+
+        try (LiveCommand replay = new LiveCommand(folder, true)) {
+            for (String recording : List.of("first.session", "second.session")) {
+                replay.run("replay", recording);
+                replay.await(Pattern.compile("equal to the recorded one"), recording);
+            }
+        }
+        assertThat(folder.resolve("backups")).doesNotExist();
+        assertThat(Files.readString(folder.resolve("second.session"), StandardCharsets.ISO_8859_1))
+                .contains("AWS_SECRET_ACCESS_KEY=redacted")
+                .doesNotContain("hush");
+    }
+
     private void follow(String file, String walk, boolean withPsql) throws Exception {
         Map<String, String> variables = new TreeMap<>(Map.of("$HOME", folder.toString()));
         int commands = 0;
@@ -85,12 +109,18 @@ class DemoWalkTest {
             for (Step step : steps(file, walk)) {
                 Matcher variable = VARIABLE.matcher(step.command().substring(2));
                 Matcher psql = PSQL.matcher(step.command());
+                Matcher capture = CAPTURE.matcher(step.command());
                 if (step.command().startsWith("biplane> ")) {
                     demo.type(step.command().substring("biplane> ".length()));
+                } else if (capture.matches()) {
+                    String value = demo.query(
+                            expanded(capture.group(2), variables), "-Atc", capture.group(3));
+                    variables.put("$" + capture.group(1), value.strip());
                 } else if (variable.matches()) {
                     variables.put("$" + variable.group(1), variable.group(2));
                 } else if (psql.find()) {
-                    demo.psql(expanded(psql.group(1), variables), psql.group(2));
+                    demo.psql(
+                            expanded(psql.group(1), variables), expanded(psql.group(2), variables));
                 } else {
                     demo.run(step.command().substring("$ ./biplane ".length()).split(" "));
                 }

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,10 +41,15 @@ final class LiveCommand implements AutoCloseable {
 
     private final Path folder;
     private final boolean hasPsql;
-    private final PipedOutputStream keyboard = new PipedOutputStream();
+
     private final Printed printed = new Printed();
     private final List<Thread> commands = new ArrayList<>();
     private int firstPort;
+
+    /** Of the demo that was started last. */
+    private PipedOutputStream keyboard = new PipedOutputStream();
+
+    private Optional<Thread> demo = Optional.empty();
 
     /** Everything printed, by whomever; guarded by itself. */
     private static final class Printed extends OutputStream {
@@ -81,7 +87,9 @@ final class LiveCommand implements AutoCloseable {
     /** Runs the command: a demo goes on beside the caller, anything else to its end. */
     void run(String... arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of(arguments));
-        all.replaceAll(word -> word.endsWith(".session") ? folder.resolve(word).toString() : word);
+        all.replaceAll(word -> word.endsWith(".session") || word.startsWith("./")
+                ? folder.resolve(word).toString()
+                : word);
         boolean isDemo = all.get(0).equals("demo");
         Path url = folder.resolve("url");
         if (isDemo) {
@@ -95,12 +103,13 @@ final class LiveCommand implements AutoCloseable {
                 all.add("--insecure");
             }
         }
-        CliEnvironment environment = environment();
+        CliEnvironment environment = environment(isDemo);
         Thread command =
                 new Thread(() -> BiplaneCommand.execute(environment, all.toArray(new String[0])));
         command.start();
         commands.add(command);
         if (isDemo) {
+            demo = Optional.of(command);
             // The banner comes behind the file; it is left for whoever looks next.
             printed.await(Pattern.compile("(?=# Welcome)"), "demo");
             Matcher port = Pattern.compile(":(\\d+)/").matcher(Files.readString(url));
@@ -117,10 +126,14 @@ final class LiveCommand implements AutoCloseable {
         }
     }
 
-    private CliEnvironment environment() throws IOException {
+    private CliEnvironment environment(boolean isDemo) throws IOException {
+        if (isDemo) {
+            keyboard.close();
+            keyboard = new PipedOutputStream();
+        }
         PrintStream out = new PrintStream(printed, true, StandardCharsets.ISO_8859_1);
         return new CliEnvironment(
-                commands.isEmpty() ? new PipedInputStream(keyboard) : System.in,
+                isDemo ? new PipedInputStream(keyboard) : System.in,
                 out,
                 out,
                 Map.of("HOME", folder.toString()),
@@ -136,24 +149,28 @@ final class LiveCommand implements AutoCloseable {
         keyboard.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         keyboard.flush();
         if (line.equals("\\q")) {
-            commands.get(0).join();
+            demo.orElseThrow().join();
         }
     }
 
     /** Runs a statement as the page has it, at the port that stands for the page's. */
     void psql(String url, String sql) throws IOException, InterruptedException {
+        printed.write(query(url, "-c", sql).getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** The same, but returns what psql prints; {@code flags} ends with the flag for a command. */
+    String query(String url, String flags, String sql) throws IOException, InterruptedException {
         Matcher port = Pattern.compile(":(\\d+)/").matcher(url);
         assertThat(port.find()).as(url).isTrue();
         int real = Integer.parseInt(port.group(1)) - DOCUMENTED + firstPort;
-        String text = hasPsql
-                ? fromPsql(url.replace(port.group(), ":" + real + "/"), sql)
+        return hasPsql
+                ? fromPsql(url.replace(port.group(), ":" + real + "/"), flags, sql)
                 : fromOurOwn(real, url.replaceFirst(".*%3D([^&]*).*", "$1"), sql);
-        printed.write(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private static String fromPsql(String url, String sql)
+    private static String fromPsql(String url, String flags, String sql)
             throws IOException, InterruptedException {
-        Process psql = new ProcessBuilder("psql", "-X", url, "-c", sql)
+        Process psql = new ProcessBuilder("psql", "-X", url, flags, sql)
                 .redirectErrorStream(true)
                 .start();
         psql.getOutputStream().close();
@@ -181,7 +198,7 @@ final class LiveCommand implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
-        if (!commands.isEmpty() && commands.get(0).isAlive()) {
+        if (demo.filter(Thread::isAlive).isPresent()) {
             type("\\q");
         }
         keyboard.close();

@@ -60,7 +60,8 @@ public final class DemoEngine implements LiveEngine {
                 scenario.text(),
                 request.cluster().seed(),
                 scenario.home(),
-                Accounts.of(request.access().password(), scenario.home()), request.access().files().externalIo().map(DemoEngine::externalIoDir));
+                Accounts.of(request.access().password(), scenario.home()),
+                request.access().files().externalIo().map(DemoEngine::externalIoDir));
         try (OwnFolder own = new OwnFolder()) {
             Path recording = request.recording().orElse(own.path().resolve("session"));
             Optional<Path> certificate = request.access()
@@ -83,9 +84,12 @@ public final class DemoEngine implements LiveEngine {
     /** Creates the folder if it is missing. It may be read-only, which is enough to restore. */
     private static String externalIoDir(Path folder) {
         try {
-            return (Files.isDirectory(folder) ? folder : Files.createDirectories(folder)).toRealPath().toString();
+            return (Files.isDirectory(folder) ? folder : Files.createDirectories(folder))
+                    .toRealPath()
+                    .toString();
         } catch (IOException failure) {
-            throw new CannotServe("--external-io-dir: " + folder + " is not a folder and cannot be created; name another folder");
+            throw new CannotServe("--external-io-dir: " + folder
+                    + " is not a folder and cannot be created; name another folder");
         }
     }
 

@@ -1,17 +1,18 @@
 package io.biplane.gateway.folder;
 
-import java.util.ArrayDeque;
-import java.util.function.Consumer;
 import io.biplane.gateway.border.ContentHash;
+import io.biplane.kernel.host.HostServices;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.kernel.trace.Hashes;
+import io.biplane.kernel.trace.TraceContent;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
-import io.biplane.kernel.trace.Hashes;
-import io.biplane.kernel.host.HostServices;
-import java.util.Map;
 import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.kernel.sim.Simulation;
-import io.biplane.kernel.trace.TraceContent;
+
+import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The simulated side of a real external I/O folder; the same in a live session and its replay. */
 public final class FolderBoundary {
@@ -55,8 +56,11 @@ public final class FolderBoundary {
 
     private void send(HostServices services, FileRequest request, Consumer<FileReply> done) {
         // The simulated disk takes its time, and drops the reply if the process has ended.
-        waiting.put(++lastId, reply -> services.disk()
-                .transfer(request.sizeBytes() + reply.sizeBytes(), () -> done.accept(reply)));
+        waiting.put(
+                ++lastId,
+                reply -> services.disk()
+                        .transfer(
+                                request.sizeBytes() + reply.sizeBytes(), () -> done.accept(reply)));
         simulation.egress().send(CHANNEL, new Output(lastId, request));
     }
 
@@ -70,7 +74,9 @@ public final class FolderBoundary {
         simulation.egress().onOutput(CHANNEL, output -> queued.add((Output) output));
         return () -> {
             for (Output next = queued.poll(); next != null; next = queued.poll()) {
-                simulation.inbox().submit(CHANNEL, new Input(next.id(), folder.apply(next.request())));
+                simulation
+                        .inbox()
+                        .submit(CHANNEL, new Input(next.id(), folder.apply(next.request())));
             }
         };
     }

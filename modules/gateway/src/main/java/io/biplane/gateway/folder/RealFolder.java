@@ -3,20 +3,20 @@ package io.biplane.gateway.folder;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
-import java.io.IOException;
-import java.util.List;
-import java.io.UncheckedIOException;
 
 import java.io.File;
-import java.nio.file.FileAlreadyExistsException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.CopyOption;
-import java.nio.file.Files;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Carries file requests out in a folder of the real machine. */
@@ -37,7 +37,11 @@ public final class RealFolder {
         try {
             return switch (request.operation()) {
                 case READ -> read(resolve(request.path()));
-                case WRITE -> write(resolve(request.path()), request.content(), StandardCopyOption.ATOMIC_MOVE);
+                case WRITE ->
+                    write(
+                            resolve(request.path()),
+                            request.content(),
+                            StandardCopyOption.ATOMIC_MOVE);
                 case WRITE_IF_ABSENT -> write(resolve(request.path()), request.content());
                 case LIST -> list(request.path());
                 case DELETE -> {
@@ -60,7 +64,9 @@ public final class RealFolder {
         }
         if (!existing.toRealPath().startsWith(root.toRealPath())) {
             throw new FileSystemException(
-                    path, null, "local file access to paths outside of external-io-dir is not allowed");
+                    path,
+                    null,
+                    "local file access to paths outside of external-io-dir is not allowed");
         }
         return file;
     }
@@ -70,16 +76,19 @@ public final class RealFolder {
             return FileReply.Status.MISSING;
         }
         return Files.size(file) > FILE_BYTES_MAX
-                ? new FileReply.Failed("the file is larger than " + (FILE_BYTES_MAX >> 20) + " MiB", false)
+                ? new FileReply.Failed(
+                        "the file is larger than " + (FILE_BYTES_MAX >> 20) + " MiB", false)
                 : new FileReply.Content(Bytes.wrap(Files.readAllBytes(file)));
     }
 
     /** Writes beside the file and renames, so that a killed demo leaves no partial file. */
-    private static FileReply write(Path file, Bytes content, CopyOption... move) throws IOException {
+    private static FileReply write(Path file, Bytes content, CopyOption... move)
+            throws IOException {
         Path folder = Files.createDirectories(file.resolve("..").normalize());
         Path partial = Files.createTempFile(folder, PARTIAL, "");
         try {
-            Files.write(partial, content.array(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.write(
+                    partial, content.array(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             Files.move(partial, file, move);
             return FileReply.Status.DONE;
         } catch (FileAlreadyExistsException present) {
@@ -99,7 +108,8 @@ public final class RealFolder {
         try (Stream<Path> files = Files.walk(folder)) {
             return new FileReply.Paths(files.filter(Files::isRegularFile)
                     .filter(file -> !String.valueOf(file.getFileName()).startsWith(PARTIAL))
-                    .map(file -> folderPath + folder.relativize(file).toString().replace(File.separatorChar, '/'))
+                    .map(file -> folderPath
+                            + folder.relativize(file).toString().replace(File.separatorChar, '/'))
                     .filter(path -> path.startsWith(prefix))
                     .sorted()
                     .toList());

@@ -1,6 +1,6 @@
 /**
- * The real folder of {@code --external-io-dir}, which all nodes of a demo use for {@code
- * nodelocal://}.
+ * The real folder of {@code --external-io-dir}, which all nodes of a demo use for
+ * {@code nodelocal://}.
  *
  * <p>Entry type: {@link io.biplane.gateway.folder.FolderBoundary}. Requests leave the simulation
  * through the egress and replies enter through the inbox. A replay therefore takes the replies from

@@ -1,12 +1,11 @@
 package io.biplane.gateway.live;
 
-import io.biplane.gateway.folder.RealFolder;
-
 import io.biplane.gateway.border.Border;
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.ConsoleOutput;
+import io.biplane.gateway.folder.RealFolder;
 import io.biplane.gateway.http.WebConsole;
 import io.biplane.gateway.recording.Mark;
 import io.biplane.gateway.recording.Recorder;
@@ -48,7 +47,7 @@ public final class LiveSession implements AutoCloseable {
     private final Thread thread;
 
     /** Carries out the pending requests for the real external I/O folder. */
- private final Optional<Runnable> serveFiles;
+    private final Optional<Runnable> serveFiles;
 
     private final Optional<WebConsole> web;
     /** When what is due next. */
@@ -94,7 +93,9 @@ public final class LiveSession implements AutoCloseable {
         PacerTempo[] made = new PacerTempo[1];
         this.world = new SessionWorld(plan, cluster -> made[0] = tempo(cluster, plan.home()));
         this.tempo = made[0];
- this.serveFiles = world.folder().map(boundary -> boundary.serveFrom(new RealFolder(Path.of(plan.externalIoDir().orElseThrow()))));
+        this.serveFiles = world.folder()
+                .map(boundary -> boundary.serveFrom(
+                        new RealFolder(Path.of(plan.externalIoDir().orElseThrow()))));
         this.recorder = new Recorder(recording, plan, listener::trouble);
         Simulation simulation = world.simulation();
         this.sockets = new SocketServer(
@@ -119,7 +120,7 @@ public final class LiveSession implements AutoCloseable {
         return new PacerTempo(
                 simulation, clock, () -> exchanges.isAnyDue(simulation.nowNanos()), () -> {
                     serveFiles.ifPresent(Runnable::run);
- markIfDue();
+                    markIfDue();
                     web.ifPresent(this::lookIfDue);
                 });
     }

@@ -1,11 +1,9 @@
 package io.biplane.gateway.live;
 
-import io.biplane.gateway.folder.FolderBoundary;
-import java.util.Optional;
-
 import io.biplane.gateway.border.Border;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.Tempo;
+import io.biplane.gateway.folder.FolderBoundary;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Simulation;
@@ -21,6 +19,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.result.FaultWindow;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -47,7 +46,7 @@ final class SessionWorld implements AutoCloseable {
         SimCluster cluster = run.clusters().all().get(0);
         LinkSpec link = LinkSpec.of(scenario.environment().network().clients());
         this.border = new Border(cluster, link, plan.home());
- this.folder = plan.externalIoDir().map(any -> new FolderBoundary(cluster));
+        this.folder = plan.externalIoDir().map(any -> new FolderBoundary(cluster));
         this.console = new Console(
                 run,
                 new StepReader("\\fault", plan.scenario(), scenario, run.clusters()::rangeCount),
@@ -88,10 +87,10 @@ final class SessionWorld implements AutoCloseable {
     }
 
     Optional<FolderBoundary> folder() {
- return folder;
- }
+        return folder;
+    }
 
- Console console() {
+    Console console() {
         return console;
     }
 

@@ -1,14 +1,13 @@
 package io.biplane.gateway.recording;
 
-import io.biplane.sqlserver.files.FileReply;
-import io.biplane.gateway.folder.FolderBoundary;
-
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.gateway.border.BorderInput;
+import io.biplane.gateway.folder.FolderBoundary;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.sql.types.Bytes;
+import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.port.ConnectionSecrets;
 
 /**
@@ -126,7 +125,7 @@ final class Entries {
             case RECEIVED -> new BorderInput.Received(in.varint(), Bytes.wrap(in.varBytes()));
             case READ -> new BorderInput.Read(in.varint(), in.varint32());
             case HUNG_UP -> new BorderInput.HungUp(in.varint());
- case FILE_REPLY -> new FolderBoundary.Input(in.varint(), FileReply.read(in));
+            case FILE_REPLY -> new FolderBoundary.Input(in.varint(), FileReply.read(in));
             default -> throw new UnreadableRecording("it has an input of unknown kind " + kind);
         };
     }

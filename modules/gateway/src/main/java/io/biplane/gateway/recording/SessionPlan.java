@@ -1,12 +1,11 @@
 package io.biplane.gateway.recording;
 
-import java.util.Optional;
-
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * All that a live session begins with: with the same build, the same plan and the same inputs make
@@ -26,13 +25,20 @@ public record SessionPlan(
         String scenario,
         long seed,
         String home,
-        List<Statement> setUp, Optional<String> externalIoDir) {
+        List<Statement> setUp,
+        Optional<String> externalIoDir) {
     public SessionPlan {
         setUp = List.copyOf(setUp);
     }
 
     /** A plan without a real folder. */
-    public SessionPlan(String build, String flags, String scenario, long seed, String home, List<Statement> setUp) {
+    public SessionPlan(
+            String build,
+            String flags,
+            String scenario,
+            long seed,
+            String home,
+            List<Statement> setUp) {
         this(build, flags, scenario, seed, home, setUp, Optional.empty());
     }
 
@@ -61,6 +67,6 @@ public record SessionPlan(
             setUp.add(new Statement(in.text(), in.text()));
         }
         Optional<String> externalIoDir = in.atEnd() ? Optional.empty() : Optional.of(in.text());
- return new SessionPlan(build, flags, scenario, seed, home, setUp, externalIoDir);
+        return new SessionPlan(build, flags, scenario, seed, home, setUp, externalIoDir);
     }
 }

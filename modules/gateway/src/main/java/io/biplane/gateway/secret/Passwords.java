@@ -1,16 +1,18 @@
 package io.biplane.gateway.secret;
 
 import io.biplane.base.redact.UriCredentials;
-import io.biplane.sql.parse.UriLiterals;
-
 import io.biplane.gateway.console.Console;
 import io.biplane.sql.parse.PasswordLiterals;
+import io.biplane.sql.parse.UriLiterals;
 import io.biplane.sql.user.ScramVerifier;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Replaces the passwords in SQL text and prompt lines by their verifiers, and redacts the credentials in storage URIs. Any thread. */
+/**
+ * Replaces the passwords in SQL text and prompt lines by their verifiers, and redacts the
+ * credentials in storage URIs. Any thread.
+ */
 public final class Passwords {
     /** Where a statement that may set a password begins in the YAML of a {@code \fault} step. */
     private static final Pattern IN_STEP = Pattern.compile(
@@ -19,7 +21,8 @@ public final class Passwords {
     private static final Pattern KEYWORD = Pattern.compile("(?i)password");
 
     /** A step or statement in a command that may have a storage URI. */
-    private static final Pattern TAKES_URI = Pattern.compile("(?i)\\b(?:backups?|restore|external)\\b");
+    private static final Pattern TAKES_URI =
+            Pattern.compile("(?i)\\b(?:backups?|restore|external)\\b");
 
     private Passwords() {}
 

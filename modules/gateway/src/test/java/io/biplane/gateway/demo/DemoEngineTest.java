@@ -46,7 +46,10 @@ class DemoEngineTest {
                         17_100,
                         Optional.of("demo"),
                         new DemoRequest.Files(
-                                Optional.empty(), Optional.of(folder), Optional.empty(), Optional.empty())),
+                                Optional.empty(),
+                                Optional.of(folder),
+                                Optional.empty(),
+                                Optional.empty())),
                 List.of(lines),
                 Optional.of(folder.resolve(recording)));
         ByteArrayOutputStream printed = new ByteArrayOutputStream();

@@ -2,20 +2,20 @@ package io.biplane.gateway.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.random.SimRandom;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import io.biplane.base.random.SimRandom;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-
 import io.biplane.sqlserver.files.FileRequest.Operation;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
 
 class RealFolderTest {
     private static final List<String> PATHS = List.of("a/x", "a/b/y", "ab", "z");
@@ -34,7 +34,9 @@ class RealFolderTest {
             Operation operation = Operation.values()[random.nextInt(Operation.values().length)];
             List<String> paths = operation == Operation.LIST ? PREFIXES : PATHS;
             FileRequest request = new FileRequest(
-                    operation, paths.get(random.nextInt(paths.size())), Bytes.wrap(new byte[] {(byte) i}));
+                    operation,
+                    paths.get(random.nextInt(paths.size())),
+                    Bytes.wrap(new byte[] {(byte) i}));
 
             assertThat(real.apply(request)).as("%s", request).isEqualTo(request.applyTo(simulated));
         }
@@ -50,7 +52,10 @@ class RealFolderTest {
         for (Operation operation : Operation.values()) {
             for (String path : List.of("link/x", "link/new/x", "../outside/x")) {
                 assertThat(new RealFolder(root).apply(FileRequest.of(operation, path)))
-                        .isInstanceOfSatisfying(FileReply.Failed.class, failed -> assertThat(failed.reason()).contains("outside of external-io-dir"));
+                        .isInstanceOfSatisfying(
+                                FileReply.Failed.class,
+                                failed -> assertThat(failed.reason())
+                                        .contains("outside of external-io-dir"));
             }
         }
         assertThat(outside.toFile().list()).containsExactly("x");

@@ -7,13 +7,16 @@ import io.biplane.base.key.Span;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.replica.ReplicaObserver.Rows;
 import io.biplane.kvserver.replica.ReplicaObserver.ServingProbe;
+import io.biplane.storage.engine.Version;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What the replicas of running nodes hold at this instant. No look changes a run. */
 public final class ReplicaContents {
@@ -51,12 +54,21 @@ public final class ReplicaContents {
      * @param range holds all of the span
      */
     public Optional<SortedMap<Key, byte[]>> values(RangeDescriptor range, Span span) {
+        return newestFirst(range).flatMap(probe -> probe.values(span).stream()).findFirst();
+    }
+
+    /** As {@link #values}, but all versions, tombstones included. */
+    public Optional<List<Version>> versions(RangeDescriptor range, Span span) {
+        return newestFirst(range)
+                .flatMap(probe -> probe.versions(span).stream())
+                .findFirst();
+    }
+
+    private Stream<ServingProbe> newestFirst(RangeDescriptor range) {
         return range.replicas().stream()
                 .flatMap(replica -> probe(range.id(), replica.node()).stream())
                 .filter(probe -> probe.appliedIndex() > 0)
-                .sorted(Comparator.comparingLong(ServingProbe::appliedIndex).reversed())
-                .flatMap(probe -> probe.values(span).stream())
-                .findFirst();
+                .sorted(Comparator.comparingLong(ServingProbe::appliedIndex).reversed());
     }
 
     private Optional<ServingProbe> probe(RangeId range, NodeId node) {

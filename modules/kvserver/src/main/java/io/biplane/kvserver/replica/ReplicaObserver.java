@@ -15,7 +15,9 @@ import io.biplane.kvserver.liveness.SupportView;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
+import io.biplane.storage.engine.Version;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -129,6 +131,11 @@ public interface ReplicaObserver {
 
         /** The newest value of each key of a span; empty when its store cannot be read. */
         default Optional<SortedMap<Key, byte[]>> values(Span span) {
+            return Optional.empty();
+        }
+
+        /** All versions of a span, tombstones included; empty when they cannot be read. */
+        default Optional<List<Version>> versions(Span span) {
             return Optional.empty();
         }
 

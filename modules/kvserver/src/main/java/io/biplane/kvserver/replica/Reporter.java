@@ -19,6 +19,7 @@ import io.biplane.raft.port.Role;
 import io.biplane.raft.progress.ProgressState;
 import io.biplane.storage.engine.Version;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -139,27 +140,37 @@ final class Reporter {
         }
 
         @Override
+        public Optional<List<Version>> versions(Span span) {
+            return Reporter.this.versions(span);
+        }
+
+        @Override
         public Optional<ReplicaObserver.Rows> rows() {
             return group.state().flatMap(Reporter.this::rows);
         }
     }
 
     /** Not by a scan, which would move the block cache. */
-    private Optional<SortedMap<Key, byte[]>> values(Span span) {
-        TreeMap<Key, Version> newest = new TreeMap<>();
+    private Optional<List<Version>> versions(Span span) {
+        List<Version> versions = new ArrayList<>();
         try {
-            context.engine().forEachVersion(span, version -> {
-                newest.putIfAbsent(version.key(), version);
-                return true;
-            });
+            context.engine().forEachVersion(span, versions::add);
         } catch (DamagedStoreException rotten) {
             return Optional.empty();
         }
-        SortedMap<Key, byte[]> values = new TreeMap<>();
-        newest.values().stream()
-                .filter(version -> !version.tombstone())
-                .forEach(version -> values.put(version.key(), version.value()));
-        return Optional.of(values);
+        return Optional.of(versions);
+    }
+
+    private Optional<SortedMap<Key, byte[]>> values(Span span) {
+        return versions(span).map(versions -> {
+            TreeMap<Key, Version> newest = new TreeMap<>();
+            versions.forEach(version -> newest.putIfAbsent(version.key(), version));
+            SortedMap<Key, byte[]> values = new TreeMap<>();
+            newest.values().stream()
+                    .filter(version -> !version.tombstone())
+                    .forEach(version -> values.put(version.key(), version.value()));
+            return values;
+        });
     }
 
     private Optional<ReplicaObserver.Rows> rows(RangeState state) {

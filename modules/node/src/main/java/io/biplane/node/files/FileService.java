@@ -153,7 +153,7 @@ public final class FileService extends AbstractBehavior<FileService.Command> {
     }
 
     private Behavior<Command> onReturned(Returned returned) {
-        answer(returned.local(), store.isFailing() ? ObjectStore.FAILED : returned.reply());
+        answer(returned.local(), store.deliver(returned.reply()));
         return this;
     }
 

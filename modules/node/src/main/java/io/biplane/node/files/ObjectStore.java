@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * the time in, and waits for the delays that are returned.
  */
 public final class ObjectStore {
-    static final FileReply FAILED = new FileReply.Failed("503 Service Unavailable", true);
+    private static final FileReply FAILED = new FileReply.Failed("503 Service Unavailable", true);
 
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -23,7 +23,7 @@ public final class ObjectStore {
     private final TreeMap<String, Bytes> objects = new TreeMap<>();
 
     /** Round trip of a request without data. Our choice: S3 within a region. */
-    private Latency latency = Latency.normal(30_000_000L, 5_000_000L);
+    private Latency latency = Latency.uniform(20_000_000L, 40_000_000L);
 
     /** Shared by all transfers in both directions. Our choice: about one S3 connection. */
     private long bytesPerSecond = 100L << 20;
@@ -33,6 +33,8 @@ public final class ObjectStore {
 
     /** Faults in force; they may overlap. */
     private int failures;
+
+    private long failedCount;
 
     public void latency(Latency roundTrip) {
         latency = roundTrip;
@@ -60,12 +62,20 @@ public final class ObjectStore {
         return objects;
     }
 
-    boolean isFailing() {
-        return failures > 0;
+    /** How many requests have failed so far. */
+    public long failedCount() {
+        return failedCount;
+    }
+
+    /** The reply as it reaches a node now. */
+    FileReply deliver(FileReply reply) {
+        FileReply delivered = failures > 0 ? FAILED : reply;
+        failedCount += delivered.equals(FAILED) ? 1 : 0;
+        return delivered;
     }
 
     FileReply apply(FileRequest request) {
-        return isFailing() ? FAILED : request.applyTo(objects);
+        return failures > 0 ? FAILED : request.applyTo(objects);
     }
 
     /** Queues a request or reply, and returns the nanoseconds until it has arrived. */

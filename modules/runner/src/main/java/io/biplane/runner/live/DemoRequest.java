@@ -78,5 +78,9 @@ public record DemoRequest(
      * @param sockets folder of unix sockets; empty for none
      * @param externalIo folder behind {@code nodelocal://}; empty for the simulated disks
      */
-    public record Files(Optional<Path> url, Optional<Path> certificates, Optional<Path> sockets, Optional<Path> externalIo) {}
+    public record Files(
+            Optional<Path> url,
+            Optional<Path> certificates,
+            Optional<Path> sockets,
+            Optional<Path> externalIo) {}
 }

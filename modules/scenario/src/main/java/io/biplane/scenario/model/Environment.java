@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param network latencies and loss of all links
  * @param clocks how far the machines' clocks are apart
  * @param disk the machines' disks
+ * @param objectStore where backups can go
  * @param timings of every node, the clocks' limits among them
  * @param processes how long nodes take to start, and how clients find them
  * @param lockstep whether all machines start together and do everything in step
@@ -24,6 +25,7 @@ public record Environment(
         NetworkSpec network,
         ClockSpec clocks,
         DiskSpec disk,
+        ObjectStoreSpec objectStore,
         KvConfig timings,
         ProcessSpec processes,
         boolean lockstep,

@@ -1,6 +1,7 @@
 package io.biplane.scenario.timeline;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.redact.UriCredentials;
 
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ public sealed interface AdminVerb extends Verb {
 
         @Override
         public String label(List<List<String>> names) {
-            String line = statement.strip().replaceAll("\\s+", " ");
+            String line = UriCredentials.redact(statement).strip().replaceAll("\\s+", " ");
             boolean isLong = line.length() > LABELLED_LENGTH_MAX;
             return name() + " in " + virtualCluster + ": "
                     + (isLong ? line.substring(0, LABELLED_LENGTH_MAX) + "..." : line);
@@ -194,6 +195,63 @@ public sealed interface AdminVerb extends Verb {
         public String label(List<List<String>> names) {
             return name() + " " + virtualCluster + "." + table
                     + key.map(value -> " at " + value).orElse("");
+        }
+    }
+
+    /**
+     * {@code backup}: {@code BACKUP INTO}, of a whole virtual cluster.
+     *
+     * @param ageNanos how far before the statement the backup's time lies
+     * @param isJustBeforeWrite whether that time moves back to just before the newest write
+     */
+    record Backup(
+            String virtualCluster,
+            String collection,
+            boolean isIncremental,
+            boolean hasRevisionHistory,
+            long ageNanos,
+            boolean isJustBeforeWrite,
+            Optional<Refusal> refusal)
+            implements AdminVerb {
+        public static final VerbFacts FACTS =
+                new VerbFacts("backup", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
+
+        @Override
+        public VerbFacts facts() {
+            return FACTS;
+        }
+
+        @Override
+        public List<List<Target>> sides() {
+            return List.of();
+        }
+
+        @Override
+        public String label(List<List<String>> names) {
+            return name() + " " + virtualCluster + (isIncremental ? " into latest in " : " into ")
+                    + UriCredentials.redact(collection);
+        }
+    }
+
+    /** {@code restore}: {@code RESTORE FROM LATEST IN}, into an empty virtual cluster. */
+    record Restore(String virtualCluster, String collection, Optional<Refusal> refusal)
+            implements AdminVerb {
+        public static final VerbFacts FACTS =
+                new VerbFacts("restore", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
+
+        @Override
+        public VerbFacts facts() {
+            return FACTS;
+        }
+
+        @Override
+        public List<List<Target>> sides() {
+            return List.of();
+        }
+
+        @Override
+        public String label(List<List<String>> names) {
+            return name() + " " + virtualCluster + " from " + UriCredentials.redact(collection);
         }
     }
 }

@@ -67,6 +67,20 @@ public sealed interface Target {
         }
     }
 
+    /** The node that runs the newest unfinished job of a type: {@code coordinator(backup)}. */
+    record Coordinator(JobKind job, SourcePosition position) implements Target {
+        @Override
+        public String toString() {
+            return "coordinator(" + job.name().toLowerCase(Locale.ROOT) + ")";
+        }
+    }
+
+    /** The jobs whose coordinator can be a target, named as SHOW JOBS names their types. */
+    enum JobKind {
+        BACKUP,
+        RESTORE
+    }
+
     /** No node, but the machine of a load's clients, at one end of links: {@code clients(kv)}. */
     record Clients(String load, SourcePosition position) implements Target {
         @Override

@@ -12,7 +12,14 @@ import java.util.Optional;
  * {@code for}, {@code heal} or {@code resume}), every other at once.
  */
 public sealed interface Verb
-        permits ProcessVerb, AdminVerb, MachineFault, NetworkFault, ClientFault, Remedy, MarkVerb {
+        permits ProcessVerb,
+                AdminVerb,
+                MachineFault,
+                NetworkFault,
+                ClientFault,
+                ObjectStoreOutage,
+                Remedy,
+                MarkVerb {
     /** What holds of the verb whatever its keys say. */
     VerbFacts facts();
 

@@ -48,6 +48,10 @@ class RoundTripTest {
                 "RESTORE TABLE t FROM LATEST IN 's3://b' WITH into_db = 'd'",
                 "RESTORE VIRTUAL CLUSTER \"a-b\" FROM LATEST IN 's3://b' WITH virtual_cluster_name = 'c'",
                 "SHOW BACKUPS IN 's3://b'",
+                "CREATE EXTERNAL CONNECTION IF NOT EXISTS 'c' AS 's3://b'",
+                "DROP EXTERNAL CONNECTION 'a-b'",
+                "SHOW EXTERNAL CONNECTION 'c'",
+                "SHOW EXTERNAL CONNECTIONS",
                 "SHOW BACKUP FROM LATEST IN 's3://b' WITH check_files",
                 "SHOW ZONE CONFIGURATION FROM INDEX t@i",
                 "SHOW ALL ZONE CONFIGURATIONS"

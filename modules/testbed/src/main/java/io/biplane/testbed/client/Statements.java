@@ -100,7 +100,11 @@ public final class Statements {
     }
 
     private static boolean isTransient(StatementResult result) {
-        SqlError error = result.error().orElseThrow();
+        return isTransient(result.error().orElseThrow());
+    }
+
+    /** Whether the same statement may succeed if it is sent again. */
+    public static boolean isTransient(SqlError error) {
         String code = error.code();
         return code.startsWith("40")
                 || code.startsWith("57")

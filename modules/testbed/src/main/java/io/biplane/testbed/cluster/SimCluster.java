@@ -1,9 +1,5 @@
 package io.biplane.testbed.cluster;
 
-import java.util.function.Function;
-import io.biplane.kernel.host.HostServices;
-import io.biplane.node.files.LocalFolder;
-
 import akka.actor.typed.ActorSystem;
 
 import com.typesafe.config.Config;
@@ -16,6 +12,7 @@ import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Span;
 import io.biplane.base.random.Latency;
 import io.biplane.kernel.disk.DeviceSpec;
+import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
@@ -31,6 +28,7 @@ import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.node.change.NodeChange;
 import io.biplane.node.files.DiskFolder;
 import io.biplane.node.files.FileService;
+import io.biplane.node.files.LocalFolder;
 import io.biplane.node.files.ObjectStore;
 import io.biplane.node.supervisor.NodeBoot;
 import io.biplane.node.supervisor.SystemClusterSupervisor;
@@ -47,6 +45,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**

@@ -179,6 +179,11 @@ public final class SimClusters {
         return isolation;
     }
 
+    /** The store behind {@code s3://}. */
+    public ObjectStore objectStore() {
+        return all().get(0).objectStore();
+    }
+
     /** Boots every node that does not run. */
     public void boot() {
         clusters.values().forEach(SimCluster::boot);

@@ -3,6 +3,7 @@ package io.biplane.testbed.cluster;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.settings.zone.SpanConfig;
@@ -18,6 +19,7 @@ import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
+import io.biplane.storage.engine.Version;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -57,6 +59,35 @@ public final class StoredTables {
                 .filter(table -> table.name().table().equals(name))
                 .min(Comparator.comparing(table ->
                         !table.name().database().equals(DatabaseDescriptor.DEFAULT.name())));
+    }
+
+    /** The id of a virtual cluster; that of {@code system} in a cluster that is not virtualized. */
+    public Optional<TenantId> tenantOf(String virtualCluster) {
+        return cluster.config().virtualized()
+                ? tenants()
+                        .filter(tenant -> tenant.name().equals(virtualCluster))
+                        .map(TenantRecord::id)
+                        .findFirst()
+                : Optional.of(TenantId.SYSTEM);
+    }
+
+    /** The time of the newest write to a virtual cluster's tables at or below {@code upTo}. */
+    public Optional<Timestamp> lastWrite(String virtualCluster, Timestamp upTo) {
+        return tenantOf(virtualCluster).stream()
+                .flatMap(tenant -> versions(TenantKeys.tables(tenant)))
+                .map(Version::at)
+                .filter(at -> !at.isAfter(upTo))
+                .max(Comparator.naturalOrder());
+    }
+
+    /** All versions of a span, from the most advanced running replica of each of its ranges. */
+    public Stream<Version> versions(Span span) {
+        return cluster.ranges(span).stream().flatMap(range -> {
+            Span part = new Span(
+                    Collections.max(List.of(span.start(), range.span().start())),
+                    Collections.min(List.of(span.end(), range.span().end())));
+            return cluster.invariants().contents().versions(range, part).orElse(List.of()).stream();
+        });
     }
 
     /** The table that holds a key. */

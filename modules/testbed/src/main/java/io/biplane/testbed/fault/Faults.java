@@ -8,6 +8,7 @@ import io.biplane.kernel.network.ActiveRule;
 import io.biplane.kernel.network.Network;
 import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.node.files.ObjectStore;
 import io.biplane.testbed.cluster.NodeVolume;
 
 import java.math.BigDecimal;
@@ -274,6 +275,20 @@ public final class Faults {
 
     private Network network() {
         return simulation.network();
+    }
+
+    /** Every request to the object store fails. */
+    public Fault objectStoreOutage(ObjectStore store) {
+        Fault fault = new Fault(simulation, "object_store_outage");
+        long failedBefore = store.failedCount();
+        Runnable recover = store.fail();
+        fault.consistsOf(() -> {
+            if (fault.isInForce()) {
+                recover.run();
+                fault.ruleEnded();
+            }
+        });
+        return begun(fault.actsOnlyIf(() -> store.failedCount() > failedBefore));
     }
 
     private Fault begun(String name, List<ActiveRule> rules) {

@@ -149,6 +149,7 @@ final class ExpectBinder {
                     CLUSTER_ISOLATION,
                     EFFECTIVE_SETTINGS,
                     ZONES_OBEYED,
+                    RESTORES_EQUAL,
                     VERSION_ORDER -> List.of(WorkloadSpec.Kind.values());
         };
         if (load.isPresent() && !fitting.contains(load.get().workload().kind())) {

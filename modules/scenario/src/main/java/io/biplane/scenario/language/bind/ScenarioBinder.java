@@ -4,6 +4,7 @@ import io.biplane.base.random.DrawOverride;
 import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.language.draw.Drawing;
 import io.biplane.scenario.language.draw.StepIds;
+import io.biplane.scenario.language.grammar.BackupKeys;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.ExpectShape;
@@ -25,6 +26,7 @@ import io.biplane.scenario.model.Environment;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Heading;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.ObjectStoreSpec;
 import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.RunTimes;
 import io.biplane.scenario.model.Scenario;
@@ -242,11 +244,14 @@ public final class ScenarioBinder {
                 section(fields, ScenarioKeys.TIMINGS, TimingKeys.TIMINGS),
                 clockFields.value(EnvironmentKeys.MAX_OFFSET));
         ClockSpec clocks = new ClockBinder(context).bind(clockFields, clusters, timings);
+        Fields store = section(fields, ScenarioKeys.OBJECT_STORE, BackupKeys.OBJECT_STORE);
         return new Environment(
                 new NetworkBinder(known)
                         .bind(section(fields, ScenarioKeys.NETWORK, EnvironmentKeys.NETWORK)),
                 clocks,
                 disk(section(fields, ScenarioKeys.DISK, EnvironmentKeys.DISK)),
+                new ObjectStoreSpec(
+                        store.value(BackupKeys.LATENCY), store.value(BackupKeys.BANDWIDTH)),
                 timings.with(clocks.limits()),
                 new ProcessSpec(
                         timings.start(fields.value(ScenarioKeys.LOCKSTEP), horizonNanos),

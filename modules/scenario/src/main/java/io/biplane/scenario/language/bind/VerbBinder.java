@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.scenario.language.grammar.BackupKeys;
 import io.biplane.scenario.language.grammar.MachineFaultKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
@@ -15,6 +16,7 @@ import io.biplane.scenario.timeline.LinkNoise;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Remedy;
@@ -42,6 +44,7 @@ final class VerbBinder {
         addNetworkFaults();
         addMachineFaults();
         addClientFaults();
+        addBackups();
     }
 
     /** The verbs that can be bound; a test compares them with the language's. */
@@ -101,6 +104,26 @@ final class VerbBinder {
             RangeRef range = range(fields);
             return new AdminVerb.TransferLeadership(range, node(fields, range));
         });
+    }
+
+    private void addBackups() {
+        add(
+                BackupKeys.BACKUP,
+                fields -> new AdminVerb.Backup(
+                        virtualCluster(fields, BackupKeys.SOURCE),
+                        fields.value(BackupKeys.INTO),
+                        fields.value(BackupKeys.INCREMENTAL),
+                        fields.value(BackupKeys.REVISION_HISTORY),
+                        fields.value(BackupKeys.AGE),
+                        fields.value(BackupKeys.JUST_BEFORE_WRITE),
+                        fields.optional(BackupKeys.EXPECT_ERROR)));
+        add(
+                BackupKeys.RESTORE,
+                fields -> new AdminVerb.Restore(
+                        virtualCluster(fields, BackupKeys.DESTINATION),
+                        fields.value(BackupKeys.FROM),
+                        fields.optional(BackupKeys.EXPECT_ERROR)));
+        add(BackupKeys.OUTAGE, fields -> new ObjectStoreOutage());
     }
 
     private Verb split(Fields fields) {

@@ -59,6 +59,8 @@ public final class ScenarioKeys {
     public static final SchemaKey<Fields> CLOCKS =
             optional("clocks", EnvironmentKeys.CLOCKS, "Offsets and drifts of clocks.");
     public static final SchemaKey<Fields> DISK = optional("disk", EnvironmentKeys.DISK, "Disks.");
+    public static final SchemaKey<Fields> OBJECT_STORE =
+            optional("object_store", BackupKeys.OBJECT_STORE, "The store behind s3://.");
     public static final SchemaKey<Fields> TIMINGS =
             optional("timings", TimingKeys.TIMINGS, "Node timings that are not cluster settings.");
     public static final SchemaKey<Fields> BALANCER =
@@ -181,6 +183,7 @@ public final class ScenarioKeys {
             NETWORK,
             CLOCKS,
             DISK,
+            OBJECT_STORE,
             TIMINGS,
             BALANCER,
             LOCKSTEP,

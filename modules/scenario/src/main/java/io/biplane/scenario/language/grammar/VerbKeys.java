@@ -446,6 +446,8 @@ public final class VerbKeys {
             TRANSFER_LEASE,
             TRANSFER_LEADERSHIP,
             SPLIT,
+            BackupKeys.BACKUP,
+            BackupKeys.RESTORE,
             MARK);
 
     /** Faults and what ends them, in the order of the reference. */
@@ -480,6 +482,7 @@ public final class VerbKeys {
             PAUSE_CLIENTS,
             CONNECTION_STORM,
             HOSTILE_CLIENT,
+            BackupKeys.OUTAGE,
             HEAL);
 
     /** All verbs: operations, then faults. */

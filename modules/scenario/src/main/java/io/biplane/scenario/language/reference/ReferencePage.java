@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.reference;
 
+import io.biplane.scenario.language.grammar.BackupKeys;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
@@ -49,6 +50,7 @@ public final class ReferencePage {
         section("`network`", EnvironmentKeys.NETWORK);
         section("`clocks`", EnvironmentKeys.CLOCKS);
         section("`disk`", EnvironmentKeys.DISK);
+        section("`object_store`", BackupKeys.OBJECT_STORE);
         section("`timings`", TimingKeys.TIMINGS);
         section("`balancer`", EnvironmentKeys.BALANCER);
         section("`load.<name>`", LoadKeys.LOAD);

@@ -32,8 +32,11 @@ public final class TargetText {
     private static final Map<String, Target.GroupKind> GROUPS =
             Names.wordsOf(Target.GroupKind.values());
 
+    private static final Map<String, Target.JobKind> JOBS = Names.wordsOf(Target.JobKind.values());
+
     static final String TARGET_PATTERN = Names.IN_CLUSTER + "n[1-9][0-9]*"
             + "|(" + String.join("|", RANGE_ROLES.keySet()) + ")\\((" + RANGE_PATTERN + ")\\)"
+            + "|coordinator\\((" + String.join("|", JOBS.keySet()) + ")\\)"
             + "|clients\\(" + Names.NAME + "\\)"
             + "|gateway\\(" + Names.NAME + "-" + NUMBER + "\\)"
             + "|(" + String.join("|", PLACES.keySet()) + ")\\(" + Names.NAME + "\\)"
@@ -172,6 +175,9 @@ public final class TargetText {
         if (word.equals("clients") && argument.matches(Names.NAME)) {
             return new Target.Clients(argument, position);
         }
+        if (word.equals("coordinator") && JOBS.containsKey(argument)) {
+            return new Target.Coordinator(JOBS.get(argument), position);
+        }
         Matcher client = CLIENT.matcher(argument);
         if (word.equals("gateway") && client.matches()) {
             int number = Integer.parseInt(client.group(client.groupCount()));
@@ -189,7 +195,7 @@ public final class TargetText {
                 "'" + text + "' is neither a node nor a role" + hint,
                 "nodes are n1, n2, …; roles: leaseholder(main.kv), leader(main.kv), "
                         + "follower(main.kv),"
-                        + " gateway(kv-1), region(…), zone(…), clients(kv), "
+                        + " gateway(kv-1), coordinator(backup), region(…), zone(…), clients(kv), "
                         + String.join(", ", GROUPS.keySet()));
     }
 
@@ -197,6 +203,7 @@ public final class TargetText {
     static List<String> words() {
         List<String> words = new ArrayList<>(RANGE_ROLES.keySet());
         words.add("gateway");
+        words.add("coordinator");
         words.add("clients");
         words.addAll(PLACES.keySet());
         words.addAll(GROUPS.keySet());

@@ -1,0 +1,226 @@
+package io.biplane.runner;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.recovery.storage.ExternalStorage;
+import io.biplane.runner.VerbExecutor.Firing;
+import io.biplane.runner.step.Waiting;
+import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.session.Row;
+import io.biplane.sql.session.SystemTime;
+import io.biplane.sqlserver.record.JobStatus;
+import io.biplane.sqlserver.transaction.KvPort;
+import io.biplane.testbed.backup.RestoreCheck;
+import io.biplane.testbed.client.Statements;
+import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimNode;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayDeque;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * The verbs {@code backup} and {@code restore}. A job outlives its statement. After an error the
+ * step therefore looks for its job and waits for it, and sends the statement again only if there is
+ * none. Steps of one verb in one virtual cluster take turns, so a new job can only be the step's
+ * own.
+ */
+@NullMarked
+final class BackupVerbs {
+    /** Between two attempts, or two looks at a job. Our choice. */
+    private static final long RETRY_NANOS = 500_000_000L;
+
+    private final World world;
+    private final Waiting waiting;
+
+    /** By verb and virtual cluster, the steps that have not ended. The first one runs. */
+    private final Map<String, ArrayDeque<Step>> queues = new TreeMap<>();
+
+    /** By virtual cluster, the time of its last backup. */
+    private final Map<String, Timestamp> lastTimes = new TreeMap<>();
+
+    /** One sending of a statement, and its entry in the check of restores. */
+    private record Attempt(String sql, Optional<RestoreCheck.Operation> checked) {}
+
+    BackupVerbs(World world, Waiting waiting) {
+        this.world = world;
+        this.waiting = waiting;
+    }
+
+    void addTo(VerbTable table) {
+        table.add(
+                AdminVerb.Backup.class,
+                (verb, firing) -> new Step(
+                                firing, verb.virtualCluster(), () -> backup(verb, firing))
+                        .enqueue());
+        table.add(
+                AdminVerb.Restore.class,
+                (verb, firing) -> new Step(
+                                firing, verb.virtualCluster(), () -> restore(verb, firing))
+                        .enqueue());
+    }
+
+    /**
+     * The step chooses the backup's time, so that the check does not depend on the backup for it.
+     * Empty while the slowest clock is behind the last backup, which an incremental one must
+     * follow.
+     */
+    private Optional<Attempt> backup(AdminVerb.Backup verb, Firing firing) {
+        SimCluster cluster = world.clusters().of(verb.virtualCluster());
+        long nowNanos = cluster.nodes().stream()
+                .filter(SimNode::isRunning)
+                .mapToLong(node -> node.host().clock().wallNanos())
+                .min()
+                .orElseThrow();
+        Timestamp latest = Timestamp.of(nowNanos - verb.ageNanos());
+        Timestamp previous = verb.isIncremental()
+                ? lastTimes.getOrDefault(verb.virtualCluster(), Timestamp.ZERO)
+                : Timestamp.ZERO;
+        if (!latest.isAfter(previous)) {
+            return Optional.empty();
+        }
+        Timestamp time = verb.isJustBeforeWrite()
+                ? cluster.storedTables()
+                        .lastWrite(world.clusters().within(verb.virtualCluster()), latest)
+                        .map(write -> Timestamp.of(write.wallNanos() - 1))
+                        .filter(before -> before.isAfter(previous))
+                        .orElse(latest)
+                : latest;
+        lastTimes.put(verb.virtualCluster(), time);
+        return Optional.of(new Attempt(
+                "BACKUP INTO " + (verb.isIncremental() ? "LATEST IN " : "")
+                        + literal(verb.collection())
+                        + " AS OF SYSTEM TIME "
+                        + literal(SystemTime.decimal(time).toPlainString())
+                        + (verb.hasRevisionHistory() ? " WITH revision_history" : ""),
+                world.restores()
+                        .map(check -> check.backup(
+                                firing.step().id(),
+                                verb.virtualCluster(),
+                                verb.collection(),
+                                time))));
+    }
+
+    private Optional<Attempt> restore(AdminVerb.Restore verb, Firing firing) {
+        return Optional.of(new Attempt(
+                "RESTORE FROM LATEST IN " + literal(verb.collection()),
+                world.restores()
+                        .map(check -> check.restore(
+                                firing.step().id(), verb.virtualCluster(), verb.collection()))));
+    }
+
+    private static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    private static boolean isTransient(SqlError error) {
+        return Statements.isTransient(error) && !KvPort.isBeforeGcThreshold(error)
+                || ExternalStorage.isUnavailable(error);
+    }
+
+    private final class Step {
+        private final Firing firing;
+        private final SimCluster cluster;
+        private final String address;
+        private final String jobType;
+        private final Supplier<Optional<Attempt>> attempts;
+        private final ArrayDeque<Step> queue;
+
+        Step(Firing firing, String virtualCluster, Supplier<Optional<Attempt>> attempts) {
+            this.firing = firing;
+            this.cluster = world.clusters().of(virtualCluster);
+            this.address = world.clusters().addressOf(virtualCluster);
+            this.jobType = firing.step().verb().name().toUpperCase(Locale.ROOT);
+            this.attempts = attempts;
+            this.queue = queues.computeIfAbsent(
+                    jobType + " " + cluster.fullName(address), any -> new ArrayDeque<>());
+        }
+
+        void enqueue() {
+            queue.add(this);
+            if (queue.size() == 1) {
+                send();
+            }
+        }
+
+        private void send() {
+            waiting.forOperatorsNode(
+                    cluster,
+                    again -> attempts.get().ifPresentOrElse(this::send, () -> later(again)));
+        }
+
+        private void send(Attempt attempt) {
+            Set<Long> earlierJobs = world.jobs().started();
+            cluster.runSql(address, attempt.sql(), result -> {
+                if (result.error()
+                        .filter(error -> !AdminVerbs.isWanted(error, firing))
+                        .isEmpty()) {
+                    end(attempt, result.error());
+                } else {
+                    follow(attempt, earlierJobs, result.error().orElseThrow());
+                }
+            });
+        }
+
+        /** @param failed the error of the statement */
+        private void follow(Attempt attempt, Set<Long> earlierJobs, SqlError failed) {
+            String sql = "SELECT job_id, status, error FROM [SHOW JOBS] WHERE job_type = '"
+                    + jobType + "'";
+            waiting.forOperatorsNode(
+                    cluster,
+                    again -> cluster.runSql(address, sql, jobs -> {
+                        Optional<Row> own = jobs.rows().stream()
+                                .filter(job -> !earlierJobs.contains((Long) job.value(0)))
+                                .findFirst();
+                        boolean mayHaveJob = isTransient(failed);
+                        if (own.isPresent()) {
+                            onJob(
+                                    attempt,
+                                    own.get(),
+                                    mayHaveJob ? Optional.empty() : Optional.of(failed),
+                                    again);
+                        } else if (!mayHaveJob) {
+                            end(attempt, Optional.of(failed));
+                        } else if (jobs.isSuccess()) {
+                            attempt.checked().ifPresent(operation -> operation.end(false));
+                            later(this::send);
+                        } else {
+                            later(again);
+                        }
+                    }));
+        }
+
+        /** @param refused the statement's own error, which has the SQLSTATE that SHOW JOBS lacks */
+        private void onJob(Attempt attempt, Row job, Optional<SqlError> refused, Runnable again) {
+            Object status = job.value(1);
+            if (status.equals(JobStatus.SUCCEEDED.word())) {
+                end(attempt, Optional.empty());
+            } else if (status.equals(JobStatus.FAILED.word())
+                    || status.equals(JobStatus.CANCELED.word())) {
+                SqlError error = SqlError.of(SqlState.UNCATEGORIZED, (String) job.value(2));
+                end(attempt, refused.or(() -> Optional.of(error)));
+            } else {
+                later(again);
+            }
+        }
+
+        private void later(Runnable action) {
+            world.simulation().after(RETRY_NANOS, action);
+        }
+
+        private void end(Attempt attempt, Optional<SqlError> error) {
+            attempt.checked().ifPresent(operation -> operation.end(error.isEmpty()));
+            AdminVerbs.judge(error, firing);
+            firing.progress().complete();
+            queue.remove();
+            Optional.ofNullable(queue.peek()).ifPresent(Step::send);
+        }
+    }
+}

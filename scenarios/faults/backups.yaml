@@ -1,0 +1,42 @@
+# yaml-language-server: $schema=../../docs/scenario.schema.json
+scenario: backups and restores under random faults and splits
+description: >-
+  A chain of backups is taken while nodes die, pause and are cut off, the object store fails and the table splits. Two restores run
+  under the same faults. Each must equal the source at its backup's time.
+
+clusters:
+  east:
+    nodes: 3
+    storage: heap
+    virtual_clusters:
+      main: { ranges: 1, settings: { bulkio.backup.file_size: 256 B } }
+      early: { ranges: 1 }
+      late: { ranges: 1 }
+
+object_store: { latency: 100ms ± 80ms }
+
+load:
+  kv: { virtual_cluster: main, workload: kv, clients: 2, rate: 15/s, read_percent: 0, keys: 30, timeout: 20s, until: 14s }
+  records: { virtual_cluster: main, workload: records, clients: 2, rate: 10/s, read_percent: 0, rows: 20, timeout: 20s, until: 14s }
+
+timeline:
+  - { at: 2s, id: full, backup: s3://backups/main }
+  - { every: 2s..4s, between: [4s, 12s], id: more, backup: { into: s3://backups/main, incremental: true, just_before_write: true } }
+  - { after: full, wait: 1s..4s, id: first, restore: { from: s3://backups/main, virtual_cluster: early } }
+  - { after: more, id: second, restore: { from: s3://backups/main, virtual_cluster: late } }
+  - { every: 5s..12s, between: [3s, 16s], id: dies, kill: any_node, for: 200ms..3s }
+  - { every: 8s..18s, between: [3s, 16s], id: powerless, power_off: any_node, for: 200ms..3s }
+  - { every: 6s..15s, between: [3s, 16s], id: still, pause: any_node, for: 100ms..5s }
+  - { every: 6s..15s, between: [3s, 16s], id: apart, partition: { between: [[any_node], [others]] }, for: 1s..5s }
+  - { every: 8s..18s, between: [3s, 16s], id: jumps, clock_jump: { node: any_node, by: { one_of: [-150ms, 100ms, 350ms] } }, for: 1s..4s }
+  - { every: 8s..18s, between: [3s, 16s], id: fails, crash_sql_server: { node: any_node } }
+  - { every: 4s..10s, between: [3s, 16s], id: outage, object_store_outage: {}, for: 100ms..2s }
+  - { every: 2s..5s, between: [3s, 16s], id: moves, transfer_lease: { range: main.kv, to: { one_of: [n1, n2, n3] } } }
+  - { every: 2s..5s, between: [1s, 16s], id: splits, split: main.kv }
+
+horizon: 45s
+
+expect:
+  always: [raft_safety, tenant_isolation, restores_equal, no_lost_writes(kv)]
+  sometimes: [range_split]
+  during second: { duration: < 30s }
