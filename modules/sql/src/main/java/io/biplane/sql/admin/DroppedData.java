@@ -8,7 +8,7 @@ import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.SortedMap;
+import java.util.List;
 
 /**
  * Arranges, in the transaction that drops an object, that its rows are cleared after
@@ -17,23 +17,17 @@ import java.util.SortedMap;
 @NullMarked
 public interface DroppedData {
     /** Without a cluster there are no jobs, and the rows stay. */
-    DroppedData KEPT = new DroppedData() {
-        @Override
-        public Promise<?> tables(KvTransaction transaction, SortedMap<Long, QualifiedName> tables) {
-            return Promise.ready(true);
-        }
+    DroppedData KEPT = new DroppedData() {};
 
-        @Override
-        public void index(
-                KvTransaction transaction, TableDescriptor table, IndexDescriptor index) {}
-    };
+    /** Called while the catalog still has the table. */
+    default Promise<?> table(KvTransaction transaction, QualifiedName name, long id) {
+        return Promise.ready(true);
+    }
 
-    /**
-     * Called while the catalog still has the tables.
-     *
-     * @param tables by id
-     */
-    Promise<?> tables(KvTransaction transaction, SortedMap<Long, QualifiedName> tables);
+    /** Likewise for all tables of a database. */
+    default Promise<?> database(KvTransaction transaction, String name, List<Long> tables) {
+        return Promise.ready(true);
+    }
 
-    void index(KvTransaction transaction, TableDescriptor table, IndexDescriptor index);
+    default void index(KvTransaction transaction, TableDescriptor table, IndexDescriptor index) {}
 }

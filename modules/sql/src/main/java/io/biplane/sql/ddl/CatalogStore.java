@@ -2,7 +2,6 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
-import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
@@ -23,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /** Reads and writes descriptors within a transaction. Stateless but for the tenant's prefix. */
 public final class CatalogStore {
@@ -248,14 +246,7 @@ public final class CatalogStore {
         });
     }
 
-    /** @param tables by id */
-    Promise<?> drop(
-            KvTransaction transaction, SortedMap<Long, QualifiedName> tables, DroppedData dropped) {
-        return dropped.tables(transaction, tables)
-                .then(done -> tables.forEach((id, name) -> drop(transaction, id, name)));
-    }
-
-    private void drop(KvTransaction transaction, long tableId, QualifiedName name) {
+    void drop(KvTransaction transaction, long tableId, QualifiedName name) {
         transaction.put(CatalogKeys.namespace(tenantPrefix, name), bytes(DROPPED));
         transaction.delete(CatalogKeys.descriptor(tenantPrefix, tableId));
         transaction.delete(CatalogKeys.unleasable(tenantPrefix, tableId));

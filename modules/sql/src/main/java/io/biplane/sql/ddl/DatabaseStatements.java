@@ -7,7 +7,6 @@ import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
-import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeMap;
 
 /**
  * Runs CREATE DATABASE, DROP DATABASE and SHOW DATABASES. The changes read all descriptors, so they
@@ -87,9 +85,10 @@ final class DatabaseStatements {
             if (!tables.isEmpty()) {
                 checkMayCascade(drop, session);
             }
-            TreeMap<Long, QualifiedName> names = new TreeMap<>();
-            tables.forEach(table -> names.put(table.id(), catalog.qualifiedName(table)));
-            return store.drop(transaction, names, session.dropped()).map(done -> {
+            List<Long> ids = tables.stream().map(TableDescriptor::id).toList();
+            return session.dropped().database(transaction, database.name(), ids).map(done -> {
+                tables.forEach(
+                        table -> store.drop(transaction, table.id(), catalog.qualifiedName(table)));
                 store.dropDatabase(transaction, database);
                 return drop.tag();
             });

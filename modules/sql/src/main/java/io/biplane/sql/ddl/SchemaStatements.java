@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -251,10 +250,12 @@ public final class SchemaStatements {
                         ? TableNames.undefined(name)
                         : TableNames.inUnknownDatabase(name, qualified.database());
             }
-            TreeMap<Long, QualifiedName> found = new TreeMap<>();
-            id.ifPresent(table -> found.put(table, qualified));
-            return store.drop(transaction, found, session.dropped())
-                    .flatMap(done -> drop(drop, index + 1, transaction, session));
+            Promise<?> dropped = id.isEmpty()
+                    ? Promise.ready(true)
+                    : session.dropped()
+                            .table(transaction, qualified, id.get())
+                            .then(done -> store.drop(transaction, id.get(), qualified));
+            return dropped.flatMap(done -> drop(drop, index + 1, transaction, session));
         });
     }
 

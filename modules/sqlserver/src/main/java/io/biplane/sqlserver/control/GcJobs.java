@@ -11,7 +11,7 @@ import io.biplane.sqlserver.record.DroppedObject;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.SortedMap;
+import java.util.List;
 
 /** Creates the jobs that clear dropped tables and indexes. */
 @NullMarked
@@ -25,31 +25,40 @@ final class GcJobs implements DroppedData {
     }
 
     @Override
-    public Promise<?> tables(KvTransaction transaction, SortedMap<Long, QualifiedName> tables) {
-        tables.forEach((id, name) -> create(
+    public Promise<?> table(KvTransaction transaction, QualifiedName name, long id) {
+        return tables(
                 transaction,
-                id,
-                0,
+                List.of(id),
                 "DROP TABLE " + Unparser.name(name.database()) + ".public."
-                        + Unparser.name(name.table())));
+                        + Unparser.name(name.table()));
+    }
+
+    @Override
+    public Promise<?> database(KvTransaction transaction, String name, List<Long> tables) {
         return tables.isEmpty()
                 ? Promise.ready(true)
-                : new ZoneStatements(context).keepForDropped(transaction, tables.keySet());
+                : tables(transaction, tables, "DROP DATABASE " + Unparser.name(name));
+    }
+
+    private Promise<?> tables(KvTransaction transaction, List<Long> ids, String statement) {
+        create(transaction, ids, 0, statement);
+        return new ZoneStatements(context).keepForDropped(transaction, ids);
     }
 
     @Override
     public void index(KvTransaction transaction, TableDescriptor table, IndexDescriptor index) {
         create(
                 transaction,
-                table.id(),
+                List.of(table.id()),
                 index.id(),
                 "DROP INDEX " + Unparser.name(table.name()) + "@" + Unparser.name(index.name()));
     }
 
-    private void create(KvTransaction transaction, long table, long index, String statement) {
+    private void create(
+            KvTransaction transaction, List<Long> tables, long index, String statement) {
         jobs.create(
                 transaction,
                 jobs.newId(),
-                new DroppedObject(context.server().tenant(), table, index, false).job(statement));
+                new DroppedObject(context.server().tenant(), tables, index, false).job(statement));
     }
 }

@@ -218,7 +218,7 @@ final class TenantStatements {
         jobs.create(
                 transaction,
                 job,
-                new DroppedObject(tenant.id(), 0, 0, statement.isImmediate())
+                new DroppedObject(tenant.id(), List.of(), 0, statement.isImmediate())
                         .job("tenant " + tenant.id().value()));
         return Optional.of(job);
     }

@@ -130,11 +130,10 @@ final class ZoneStatements implements ZonePort {
                 .flatMap(stored -> stored.isEmpty()
                         ? Promise.ready(true)
                         : catalog(transaction).map(catalog -> {
-                            ZoneTree tree = new ZoneTree(catalog, stored);
-                            TreeMap<ZoneId, ZoneConfig> kept = new TreeMap<>();
-                            tables.forEach(
-                                    id -> kept.put(ZoneTree.ofDropped(id), tree.ownFields(id)));
-                            table.write(transaction, new TreeMap<>(), kept);
+                            table.write(
+                                    transaction,
+                                    new TreeMap<>(),
+                                    new ZoneTree(catalog, stored).rowsForDropped(tables));
                             return true;
                         }));
     }

@@ -5,6 +5,7 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.SpanConfigKeys;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -17,12 +18,13 @@ import io.biplane.sqlserver.zone.ZoneTree;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Clears the data of a dropped index, table or virtual cluster. The ranges decide when: each clears
- * its part once its GC threshold has passed the drop. That honours {@code gc.ttlseconds} and
- * protected timestamps, so the job only asks from time to time. Its progress is the time of the
- * drop.
+ * Clears the data of a dropped index, table, database or virtual cluster. The ranges decide when:
+ * each clears its part once its GC threshold has passed the drop. That honours
+ * {@code gc.ttlseconds} and protected timestamps, so the job only asks from time to time. Its
+ * progress is the time of the drop.
  */
 public final class GcJob implements JobType {
     /**
@@ -65,15 +67,25 @@ public final class GcJob implements JobType {
         if (ageNanos < FIRST_WAIT.toNanos()) {
             return Promise.ready(waiting(droppedAt, droppedAt.wallNanos() + FIRST_WAIT.toNanos()));
         }
-        return job.control()
-                .bulk()
-                .clearIfCollected(dropped.span(), droppedAt)
+        return clear(job, dropped.spans(), droppedAt)
                 .map(isCleared -> isCleared
                         ? succeeded(dropped)
                         : waiting(
                                 droppedAt,
                                 now.wallNanos()
                                         + Math.min(ageNanos / AGE_PER_WAIT, WAIT_MAX.toNanos())));
+    }
+
+    /** Whether all spans are cleared. Tables of one database may have different TTLs. */
+    private static Promise<Boolean> clear(JobContext job, List<Span> spans, Timestamp droppedAt) {
+        Promise<Boolean> all = Promise.ready(true);
+        for (Span span : spans) {
+            all = all.flatMap(areCleared -> job.control()
+                    .bulk()
+                    .clearIfCollected(span, droppedAt)
+                    .map(isCleared -> areCleared && isCleared));
+        }
+        return all;
     }
 
     /** The jobs and schedules of a dropped virtual cluster never run again to release theirs. */
@@ -101,11 +113,13 @@ public final class GcJob implements JobType {
     private static JobEnd succeeded(DroppedObject dropped) {
         return new JobEnd.Succeeded(new byte[0], transaction -> {
             if (dropped.isTenant()) {
-                return deleteAll(transaction, SpanConfigKeys.records(dropped.span()));
+                return deleteAll(
+                        transaction, SpanConfigKeys.records(TenantKeys.span(dropped.tenant())));
             }
             if (dropped.index() == 0) {
-                new ZoneTable(dropped.tenant())
-                        .delete(transaction, ZoneTree.ofDropped(dropped.table()));
+                ZoneTable zones = new ZoneTable(dropped.tenant());
+                dropped.tables()
+                        .forEach(table -> zones.delete(transaction, ZoneTree.ofDropped(table)));
             }
             return Promise.ready(true);
         });

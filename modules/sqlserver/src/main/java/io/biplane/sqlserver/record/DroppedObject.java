@@ -9,28 +9,34 @@ import io.biplane.sql.types.KeyEncoding;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
- * The payload of a job that clears a dropped virtual cluster, table or index.
+ * The payload of a job that clears a dropped virtual cluster, database, table or index.
  *
- * @param table its id; 0 for a whole virtual cluster
- * @param index its id; 0 for a whole table
+ * @param tables their ids; none for a whole virtual cluster
+ * @param index the id of an index of the only table; 0 for whole tables
  * @param isImmediate whether a virtual cluster is cleared without waiting for its TTL
  */
 @NullMarked
-public record DroppedObject(TenantId tenant, long table, long index, boolean isImmediate) {
+public record DroppedObject(TenantId tenant, List<Long> tables, long index, boolean isImmediate) {
     /** The type of such jobs. Source: CockroachDB {@code jobspb.TypeSchemaChangeGC}. */
     public static final String JOB_TYPE = "SCHEMA CHANGE GC";
 
     private static final int FORMAT = 1;
 
     public boolean isTenant() {
-        return table == 0;
+        return tables.isEmpty();
     }
 
-    public Span span() {
-        if (isTenant()) {
-            return TenantKeys.span(tenant);
-        }
+    public List<Span> spans() {
+        return isTenant()
+                ? List.of(TenantKeys.span(tenant))
+                : tables.stream().map(this::span).toList();
+    }
+
+    private Span span(long table) {
         return index == 0
                 ? KeyEncoding.tableSpan(TenantKeys.prefix(tenant), table)
                 : new Span(
@@ -40,19 +46,22 @@ public record DroppedObject(TenantId tenant, long table, long index, boolean isI
 
     /** @param what names the object in the job's description */
     public JobSpec job(String what) {
-        byte[] payload = new ByteWriter(16)
-                .varint(FORMAT)
-                .varint(tenant.value())
-                .varint(table)
-                .varint(index)
-                .bool(isImmediate)
-                .toBytes();
-        return new JobSpec(JOB_TYPE, "GC for " + what, payload, false, 0);
+        ByteWriter out =
+                new ByteWriter(16).varint(FORMAT).varint(tenant.value()).varint(tables.size());
+        tables.forEach(out::varint);
+        return new JobSpec(
+                JOB_TYPE,
+                "GC for " + what,
+                out.varint(index).bool(isImmediate).toBytes(),
+                false,
+                0);
     }
 
     public static DroppedObject of(JobSpec job) {
         ByteReader in = new ByteReader(job.payload());
         in.version(FORMAT);
-        return new DroppedObject(new TenantId(in.varint()), in.varint(), in.varint(), in.bool());
+        TenantId tenant = new TenantId(in.varint());
+        List<Long> tables = Stream.generate(in::varint).limit(in.count(1)).toList();
+        return new DroppedObject(tenant, tables, in.varint(), in.bool());
     }
 }

@@ -16,6 +16,7 @@ import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.KeyEncoding;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,12 @@ public final class ZoneTree {
         return new ZoneId(table, DROPPED);
     }
 
-    /** The fields that a table has from zones below the default one. */
-    public ZoneConfig ownFields(long table) {
-        return with(ZoneId.DEFAULT, Optional.empty()).resolved(rowsOf(table));
+    /** The rows to keep when tables are dropped: their fields from zones below the default one. */
+    public SortedMap<ZoneId, ZoneConfig> rowsForDropped(Collection<Long> tables) {
+        ZoneTree below = with(ZoneId.DEFAULT, Optional.empty());
+        TreeMap<ZoneId, ZoneConfig> rows = new TreeMap<>();
+        tables.forEach(table -> rows.put(ofDropped(table), below.resolved(rowsOf(table))));
+        return rows;
     }
 
     /** The rows to store: {@link #zones}, and those of dropped tables. */

@@ -72,7 +72,13 @@ class DroppedDataTest {
         Span brief = filled("defaultdb", "brief");
         Span kept = filled("defaultdb", "kept");
         Span inShop = filled("shop", "orders");
+        Span alsoInShop = filled("shop", "items");
         Span alive = filled("defaultdb", "alive");
+        String before = test.sql("main", "SELECT cluster_logical_timestamp()::STRING")
+                .rows()
+                .get(0)
+                .value(0)
+                .toString();
         main(
                 "ALTER TABLE brief" + SHORT_TTL,
                 "DROP TABLE brief, kept",
@@ -90,9 +96,13 @@ class DroppedDataTest {
                 .containsExactly(
                         "[GC for DROP TABLE defaultdb.public.brief, succeeded]",
                         "[GC for DROP TABLE defaultdb.public.kept, running]",
-                        "[GC for DROP TABLE shop.public.orders, succeeded]");
-        assertThat(Stream.of(brief, kept, inShop, alive).map(this::storedRows))
-                .containsExactly(0, 2, 0, 2);
+                        "[GC for DROP DATABASE shop, succeeded]");
+        assertThat(Stream.of(brief, kept, inShop, alsoInShop, alive).map(this::storedRows))
+                .containsExactly(0, 2, 0, 0, 2);
+        assertThat(test.rows("main", "SELECT * FROM kept AS OF SYSTEM TIME " + before))
+                .hasSize(2);
+        assertThat(test.error("main", "SELECT * FROM brief AS OF SYSTEM TIME " + before))
+                .contains("GC threshold");
 
         main("ALTER RANGE default" + SHORT_TTL);
         assertThat(test.rows("main", "SHOW JOBS WHEN COMPLETE " + ALL))
@@ -133,6 +143,8 @@ class DroppedDataTest {
     void when_aVirtualClusterIsDropped_then_itsSpanIsClearedAfterItsTtl() {
         main("ALTER RANGE default" + SHORT_TTL);
         Span rows = filled("defaultdb", "t");
+        // Its protected timestamp must not outlive the cluster.
+        main("CREATE SCHEDULE FOR BACKUP INTO 's3://bucket/c' RECURRING '@hourly'");
         test.runFor(2);
         test.rows("system", "ALTER VIRTUAL CLUSTER main STOP SERVICE");
         test.rows("system", "DROP VIRTUAL CLUSTER main");
