@@ -88,7 +88,7 @@ class ActingSettingsTest {
         assertThat(seen.keySet()).isEqualTo(declared().keySet());
         String tests = tests();
         for (String test : seen.values()) {
-            assertThat(tests).contains("class " + test.substring(0, test.indexOf('#')) + " {");
+            assertThat(tests).contains("class " + test.substring(0, test.indexOf('#')) + " ");
             assertThat(tests).contains("void " + test.substring(test.indexOf('#') + 1) + "(");
         }
     }

@@ -31,6 +31,9 @@ public record Coverage(
         SortedSet<Long> tables) {
 
     public Coverage {
+        if (!tables.isEmpty() && tables.first() < TenantKeys.FIRST_USER_TABLE_ID) {
+            throw new IllegalArgumentException(tables.first() + " is not the id of a user's table");
+        }
         databases = Collections.unmodifiableSortedSet(new TreeSet<>(databases));
         tables = Collections.unmodifiableSortedSet(new TreeSet<>(tables));
     }

@@ -66,9 +66,10 @@ public enum FileKind {
             }
             return value;
         } catch (CorruptDataException unreadable) {
+            String reason = String.valueOf(unreadable.getMessage());
             throw unreadable.reason() == CorruptDataException.Reason.FUTURE_VERSION
-                    ? newer(name, unreadable.getMessage())
-                    : damaged(name, unreadable.getMessage());
+                    ? newer(name, reason)
+                    : damaged(name, reason);
         } catch (IllegalArgumentException invalid) {
             throw damaged(name, String.valueOf(invalid.getMessage()));
         }

@@ -13,6 +13,7 @@ import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DescriptorCodec;
+import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.ScanPage;
@@ -82,6 +83,8 @@ public record Metadata(
                         || metadata.catalog.database(table.databaseId()).isEmpty()) {
                     throw Versions.malformed("table " + table.name() + " is incomplete");
                 }
+                // Fails if an index names a column that the table lacks.
+                new StoredTable(Key.MIN, table);
             }
             return metadata;
         } catch (SqlException

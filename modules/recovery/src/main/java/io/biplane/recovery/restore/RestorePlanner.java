@@ -24,6 +24,7 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.control.SettingRules;
 import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.JobSpec;
@@ -72,6 +73,10 @@ public final class RestorePlanner {
             throw new SqlException(
                     SqlState.INSUFFICIENT_PRIVILEGE,
                     "only the system tenant can restore other tenants");
+        }
+        if (!unit.isCluster()) {
+            SettingRules.checkSchemaChange(
+                    context.server().tenant().isSystem(), context.server().settings());
         }
         return BackupCollection.open(statement.collection(), context)
                 .flatMap(collection -> RestorePoint.find(collection, statement.subdirectory(), asOf)

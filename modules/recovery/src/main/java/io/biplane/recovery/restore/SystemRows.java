@@ -18,7 +18,9 @@ import io.biplane.sqlserver.control.SettingRules;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.record.UserRow;
 import io.biplane.sqlserver.zone.ZoneTable;
+import io.biplane.sqlserver.zone.ZoneTree;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +54,9 @@ final class SystemRows {
 
     /** @param ids the id in the target of each table and database, by its id in the backup */
     Promise<Boolean> replace(KvTransaction transaction, Map<Long, Long> ids) {
-        return delete(transaction, SystemTables.users(target), key -> true)
+        return replaceUsers(transaction)
                 .flatMap(done -> delete(transaction, SystemTables.roleMembers(target), key -> true))
-                .flatMap(done -> delete(transaction, ZoneTable.span(target), key -> true))
+                .flatMap(done -> replaceZones(transaction, ids))
                 .flatMap(done -> delete(
                         transaction,
                         SystemTables.settings(target),
@@ -63,8 +65,7 @@ final class SystemRows {
                         ? delete(transaction, SystemTables.overridesForAll(), key -> true)
                         : Promise.ready(true))
                 .then(done -> {
-                    putUsers(transaction);
-                    putZones(transaction, ids);
+                    putMemberships(transaction);
                     metadata.connections()
                             .forEach((name, uri) -> transaction.put(
                                     StorageTables.connection(target, name), RowCodec.encode(uri)));
@@ -89,10 +90,27 @@ final class SystemRows {
         });
     }
 
-    private void putUsers(KvTransaction transaction) {
-        metadata.users()
-                .forEach((name, row) ->
-                        transaction.put(SystemTables.user(target, name), row.encode()));
+    /** A user whom the target has too keeps that id, and so the session that runs the restore. */
+    private Promise<Boolean> replaceUsers(KvTransaction transaction) {
+        return Transactions.scan(transaction, SystemTables.users(target), new ArrayList<>())
+                .map(rows -> {
+                    TreeMap<String, String> ids = new TreeMap<>();
+                    for (ScanPage.Pair row : rows) {
+                        ids.put(
+                                SystemTables.userOf(target, row.key()),
+                                UserRow.decode(row.value()).id());
+                        transaction.delete(row.key());
+                    }
+                    metadata.users()
+                            .forEach((name, row) -> transaction.put(
+                                    SystemTables.user(target, name),
+                                    new UserRow(row.credential(), ids.getOrDefault(name, row.id()))
+                                            .encode()));
+                    return true;
+                });
+    }
+
+    private void putMemberships(KvTransaction transaction) {
         for (SystemTables.Membership membership : metadata.memberships()) {
             transaction.put(
                     SystemTables.roleMember(target, membership.role(), membership.member()),
@@ -100,8 +118,29 @@ final class SystemRows {
         }
     }
 
-    /** The zone of a dropped object has no id in the target, and is left out. */
-    private void putZones(KvTransaction transaction, Map<Long, Long> ids) {
+    /**
+     * The zones of the target's dropped tables stay until their data is cleared. The default zone
+     * keeps its row, without which the servers would stop reconciling.
+     */
+    private Promise<Boolean> replaceZones(KvTransaction transaction, Map<Long, Long> ids) {
+        ZoneTable table = new ZoneTable(target);
+        return Transactions.scan(transaction, ZoneTable.span(target), new ArrayList<>())
+                .map(rows -> {
+                    SortedMap<ZonePort.ZoneId, ZoneConfig> stored = table.read(rows);
+                    TreeMap<ZonePort.ZoneId, ZoneConfig> next = new TreeMap<>(stored);
+                    next.replaceAll((zone, config) ->
+                            zone.equals(ZonePort.ZoneId.DEFAULT) ? ZoneConfig.EMPTY : config);
+                    next.keySet()
+                            .removeIf(zone -> !zone.equals(ZonePort.ZoneId.DEFAULT)
+                                    && !zone.equals(ZoneTree.ofDropped(zone.object())));
+                    next.putAll(zones(ids));
+                    table.write(transaction, stored, next);
+                    return true;
+                });
+    }
+
+    /** The backup's zones under the target's ids. A dropped object has none, and is left out. */
+    private SortedMap<ZonePort.ZoneId, ZoneConfig> zones(Map<Long, Long> ids) {
         TreeMap<ZonePort.ZoneId, ZoneConfig> zones = new TreeMap<>();
         metadata.zones().forEach((zone, config) -> {
             Long object = ids.get(zone.object());
@@ -111,7 +150,7 @@ final class SystemRows {
                 zones.put(new ZonePort.ZoneId(object, zone.index()), config);
             }
         });
-        new ZoneTable(target).write(transaction, new TreeMap<>(), zones);
+        return zones;
     }
 
     private void putSettings(

@@ -35,7 +35,7 @@ public final class SettingRules {
     }
 
     /** Refuses a change of tables in the system virtual cluster, if that is restricted. */
-    static void checkSchemaChange(boolean isSystem, SettingsSnapshot settings) {
+    public static void checkSchemaChange(boolean isSystem, SettingsSnapshot settings) {
         if (isSystem && RESTRICTS_SYSTEM.in(settings)) {
             throw blocked("DDL", "running");
         }

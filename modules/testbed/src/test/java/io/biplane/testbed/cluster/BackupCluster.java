@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 
 /** Three nodes with the virtual clusters {@code main} and {@code other}, for tests of backups. */
 abstract class BackupCluster {
+    static final TenantId OTHER = new TenantId(4);
     static final String BUCKET = "bucket/c/";
     static final String URI = "'s3://bucket/c'";
     static final String LATEST = "LATEST IN " + URI;
@@ -120,8 +121,10 @@ abstract class BackupCluster {
         connection.send(MessageLine.bytes(
                 "Startup database=cluster:" + virtualCluster + "/defaultdb user=" + user));
         test.runFor(0.5);
-        Stream.of(queries).forEach(sql -> connection.send(MessageLine.bytes("Query " + sql)));
-        test.runFor(0.5);
+        for (String sql : queries) {
+            connection.send(MessageLine.bytes("Query " + sql));
+            test.runFor(2);
+        }
         return PostgresMessages.lines(connection.heard.toByteArray());
     }
 

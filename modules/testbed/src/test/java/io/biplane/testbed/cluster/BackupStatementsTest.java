@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** What BACKUP, RESTORE and SHOW BACKUP do when nothing fails. */
 class BackupStatementsTest extends BackupCluster {
@@ -143,6 +144,39 @@ class BackupStatementsTest extends BackupCluster {
     }
 
     @Test
+    void when_aClusterIsRestored_then_itsRangesFollowTheBackupsZonesAndNotTheTargets() {
+        run("other", "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 1");
+        load(1);
+        run("main", "BACKUP INTO " + URI);
+        run("other", "RESTORE FROM " + LATEST);
+        test.runFor(3);
+        String before = asOfNow();
+        run("other", "DELETE FROM t");
+        test.runFor(4);
+
+        assertThat(table("other", "t" + before)).hasSize(1);
+    }
+
+    @Test
+    void when_theTargetLacksTheRegionOfAZone_then_theTableIsRestoredAndServed() {
+        ClusterConfig west = config().withNodes(IntStream.rangeClosed(1, 3)
+                .mapToObj(n -> NodeConfig.of(n).at("west", "z" + n))
+                .toList());
+        moveTo(west);
+        load(1);
+        run(
+                "main",
+                "ALTER TABLE t CONFIGURE ZONE USING constraints = '[+region=west]', lease_preferences = '[[+region=west]]'",
+                "BACKUP INTO " + URI);
+        moveTo(config());
+        run("main", "RESTORE FROM " + LATEST);
+        test.runFor(15);
+
+        run("main", "INSERT INTO t VALUES (2, 'two')");
+        assertThat(table("main", "t")).hasSize(2);
+    }
+
+    @Test
     void when_objectsGetOtherNames_then_theOriginalsStay() {
         run(
                 "main",
@@ -239,6 +273,26 @@ class BackupStatementsTest extends BackupCluster {
         run("other", "RESTORE FROM " + LATEST);
 
         assertEqualsMain("other");
+    }
+
+    @Test
+    void when_theRestoringUserIsInTheBackupToo_then_theSessionGoesOn() {
+        run("other", "CREATE USER ann", "GRANT admin TO ann", TRUST_ALL);
+        fillMain();
+        run("main", "BACKUP INTO " + URI);
+
+        assertThat(answersTo("ann", "other", "RESTORE FROM " + LATEST, "SELECT * FROM shop.t"))
+                .contains("CommandComplete RESTORE", "CommandComplete SELECT 2");
+    }
+
+    @Test
+    void when_aBackupIsOlderThanItsCluster_then_itRestoresToAnEmptyOne() {
+        load(1);
+        run("system", "BACKUP VIRTUAL CLUSTER main INTO " + URI + " AS OF SYSTEM TIME '-1h'");
+        run("other", "RESTORE FROM " + LATEST);
+
+        assertThat(test.rows("other", "SHOW TABLES")).isEmpty();
+        assertThat(test.rows("other", "SHOW USERS")).isEqualTo(test.rows("main", "SHOW USERS"));
     }
 
     @ParameterizedTest

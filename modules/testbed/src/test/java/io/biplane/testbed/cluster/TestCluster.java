@@ -27,12 +27,12 @@ final class TestCluster implements AutoCloseable {
     final SimCluster cluster;
     final List<TraceEvent.StateChanged> changes = new ArrayList<>();
 
-    private TestCluster(long seed, ClusterConfig config) {
+    private TestCluster(long seed, ClusterConfig config, boolean checksWire) {
         sim = Simulation.builder()
                 .seed(seed)
                 .stopOnBugs(true)
                 .codecs(ClusterWire.CODECS)
-                .wireCheck(true)
+                .wireCheck(checksWire)
                 .build();
         sim.trace().onStateChange(event -> {
             if (event instanceof TraceEvent.StateChanged changed) {
@@ -52,7 +52,15 @@ final class TestCluster implements AutoCloseable {
     }
 
     static TestCluster up(long seed, ClusterConfig config) {
-        TestCluster test = new TestCluster(seed, config);
+        return booted(new TestCluster(seed, config, true));
+    }
+
+    /** For measurements: no message is encoded and decoded again to check its codec. */
+    static TestCluster withoutWireCheck(ClusterConfig config) {
+        return booted(new TestCluster(1, config, false));
+    }
+
+    private static TestCluster booted(TestCluster test) {
         test.cluster.boot();
         if (!test.cluster.runUntilReady(60 * NANOS_PER_SECOND)) {
             throw new AssertionError("the cluster did not come up");
