@@ -18,6 +18,8 @@
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-cli</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-checker</artifactId></dependency>
+    <!-- Mutants are compiled from the sources against this class path. -->
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
     <!-- Chaos tests are measured as JUnit runs them. -->
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>

@@ -13,7 +13,7 @@ clusters:
 
 load:
   kv: { virtual_cluster: main, workload: kv, clients: 8, rate: 60/s, read_percent: 50, keys: 60, timeout: 20s }
-  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 15/s, accounts: 20, timeout: 20s }
+  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 15/s, accounts: 20, max_transfer: 1000000, timeout: 20s }
   lists: { virtual_cluster: main, workload: append, clients: 4, rate: 10/s, lists: 8, max_txn_length: 3, think: 5ms..50ms, timeout: 20s }
 
 timeline:
