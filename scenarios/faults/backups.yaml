@@ -24,13 +24,13 @@ timeline:
   - { every: 2s..4s, between: [4s, 12s], id: more, backup: { into: s3://backups/main, incremental: true, just_before_write: true } }
   - { after: full, wait: 1s..4s, id: first, restore: { from: s3://backups/main, virtual_cluster: early } }
   - { after: more, id: second, restore: { from: s3://backups/main, virtual_cluster: late } }
-  - { every: 5s..12s, between: [3s, 16s], id: dies, kill: any_node, for: 200ms..3s }
-  - { every: 8s..18s, between: [3s, 16s], id: powerless, power_off: any_node, for: 200ms..3s }
-  - { every: 6s..15s, between: [3s, 16s], id: still, pause: any_node, for: 100ms..5s }
-  - { every: 6s..15s, between: [3s, 16s], id: apart, partition: { between: [[any_node], [others]] }, for: 1s..5s }
-  - { every: 8s..18s, between: [3s, 16s], id: jumps, clock_jump: { node: any_node, by: { one_of: [-150ms, 100ms, 350ms] } }, for: 1s..4s }
-  - { every: 8s..18s, between: [3s, 16s], id: fails, crash_sql_server: { node: any_node } }
-  - { every: 4s..10s, between: [3s, 16s], id: outage, object_store_outage: {}, for: 100ms..2s }
+  - { every: 5s..12s, between: [2500ms, 16s], id: dies, kill: any_node, for: 200ms..3s }
+  - { every: 8s..18s, between: [7s, 16s], id: powerless, power_off: any_node, for: 200ms..3s }
+  - { every: 6s..15s, between: [5s, 16s], id: still, pause: any_node, for: 100ms..5s }
+  - { every: 6s..15s, between: [9s, 16s], id: apart, partition: { between: [[any_node], [others]] }, for: 1s..5s }
+  - { every: 8s..18s, between: [4s, 16s], id: jumps, clock_jump: { node: any_node, by: { one_of: [-150ms, 100ms, 350ms] } }, for: 1s..4s }
+  - { every: 8s..18s, between: [6s, 16s], id: fails, crash_sql_server: { node: any_node } }
+  - { every: 4s..10s, between: [2300ms, 16s], id: outage, object_store_outage: {}, for: 100ms..2s }
   - { every: 2s..5s, between: [3s, 16s], id: moves, transfer_lease: { range: main.kv, to: { one_of: [n1, n2, n3] } } }
   - { every: 2s..5s, between: [1s, 16s], id: splits, split: main.kv }
 

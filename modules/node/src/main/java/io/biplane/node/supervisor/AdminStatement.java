@@ -1,5 +1,11 @@
 package io.biplane.node.supervisor;
 
+import akka.actor.typed.javadsl.ActorContext;
+import java.time.Duration;
+import io.biplane.sqlserver.connect.RoutingTable;
+import java.util.function.Supplier;
+
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
@@ -21,6 +27,9 @@ import java.util.function.Consumer;
  * reports, and hangs up, or is never heard of again.
  */
 final class AdminStatement {
+    /** Between two looks at a login without an answer. Our choice: far above a usual login. */
+    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
+
     /** What it takes. */
     sealed interface Command {}
 
@@ -30,10 +39,14 @@ final class AdminStatement {
     @TraceName("admin-statement.from-session")
     private record FromSession(SessionProtocol.Event event) implements Command {}
 
+    /** The login has no answer yet; {@code route} is where it led at the last look. */
+    @TraceName("admin-statement.unanswered")
+    private record Unanswered(RoutingTable.Route route) implements Command {}
+
     private AdminStatement() {}
 
     static Behavior<Command> create(
-            NodeCommand.RunSql request, String name, ActorRef<ConnectProtocol.Command> gateway) {
+            NodeCommand.RunSql request, String name, ActorRef<ConnectProtocol.Command> gateway, Supplier<RoutingTable.Route> route) {
         return Behaviors.setup(context -> {
             ActorRef<SessionProtocol.Event> events =
                     context.messageAdapter(SessionProtocol.Event.class, FromSession::new);
@@ -42,14 +55,20 @@ final class AdminStatement {
                     name,
                     context.messageAdapter(ConnectProtocol.ConnectReply.class, Connection::new),
                     events));
-            return connecting(request, events);
+            return connecting(context, request, events, route);
         });
     }
 
+    /** A server that crashes loses the logins in its mailbox, and nothing else would end the wait. */
     private static Behavior<Command> connecting(
-            NodeCommand.RunSql request, ActorRef<SessionProtocol.Event> events) {
+            ActorContext<Command> context, NodeCommand.RunSql request, ActorRef<SessionProtocol.Event> events, Supplier<RoutingTable.Route> route) {
+        Cancellable look = context.scheduleOnce(LOOK_INTERVAL, context.getSelf(), new Unanswered(route.get()));
         return Behaviors.receive(Command.class)
+                .onMessage(Unanswered.class, late -> late.route() instanceof RoutingTable.To && !late.route().equals(route.get())
+                        ? fail(request.result(), SqlState.CONNECTION_FAILURE, "connection reset by peer", "")
+                        : connecting(context, request, events, route))
                 .onMessage(Connection.class, connection -> {
+                    look.cancel();
                     if (connection.reply() instanceof ConnectProtocol.Connected connected) {
                         return running(request, connected.session(), events, 0);
                     }

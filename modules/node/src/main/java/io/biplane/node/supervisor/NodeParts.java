@@ -422,6 +422,6 @@ final class NodeParts {
     void runSql(NodeCommand.RunSql request) {
         statements++;
         String name = "admin-" + statements;
-        context.spawn(AdminStatement.create(request, name, gateway), name);
+        context.spawn(AdminStatement.create(request, name, gateway, () -> routes.current().route(request.virtualCluster())), name);
     }
 }
