@@ -11,6 +11,7 @@ import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -50,7 +51,7 @@ public final class FolderBoundary {
         cluster.externalIoFolders(services -> (request, done) -> send(services, request, done));
         simulation.inbox().onInput(CHANNEL, payload -> {
             Input input = (Input) payload;
-            waiting.remove(input.id()).accept(input.reply());
+            Objects.requireNonNull(waiting.remove(input.id())).accept(input.reply());
         });
     }
 

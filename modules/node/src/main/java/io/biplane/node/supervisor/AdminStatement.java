@@ -1,13 +1,9 @@
 package io.biplane.node.supervisor;
 
-import akka.actor.typed.javadsl.ActorContext;
-import java.time.Duration;
-import io.biplane.sqlserver.connect.RoutingTable;
-import java.util.function.Supplier;
-
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.kernel.trace.TraceName;
@@ -16,11 +12,14 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.connect.ConnectProtocol;
+import io.biplane.sqlserver.connect.RoutingTable;
 import io.biplane.sqlserver.session.SessionProtocol;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Statements of the operator at the machine: connects as {@code root}, runs them one after another,
@@ -46,7 +45,10 @@ final class AdminStatement {
     private AdminStatement() {}
 
     static Behavior<Command> create(
-            NodeCommand.RunSql request, String name, ActorRef<ConnectProtocol.Command> gateway, Supplier<RoutingTable.Route> route) {
+            NodeCommand.RunSql request,
+            String name,
+            ActorRef<ConnectProtocol.Command> gateway,
+            Supplier<RoutingTable.Route> route) {
         return Behaviors.setup(context -> {
             ActorRef<SessionProtocol.Event> events =
                     context.messageAdapter(SessionProtocol.Event.class, FromSession::new);
@@ -59,14 +61,27 @@ final class AdminStatement {
         });
     }
 
-    /** A server that crashes loses the logins in its mailbox, and nothing else would end the wait. */
+    /**
+     * A server that crashes loses the logins in its mailbox, and nothing else would end the wait.
+     */
     private static Behavior<Command> connecting(
-            ActorContext<Command> context, NodeCommand.RunSql request, ActorRef<SessionProtocol.Event> events, Supplier<RoutingTable.Route> route) {
-        Cancellable look = context.scheduleOnce(LOOK_INTERVAL, context.getSelf(), new Unanswered(route.get()));
+            ActorContext<Command> context,
+            NodeCommand.RunSql request,
+            ActorRef<SessionProtocol.Event> events,
+            Supplier<RoutingTable.Route> route) {
+        Cancellable look =
+                context.scheduleOnce(LOOK_INTERVAL, context.getSelf(), new Unanswered(route.get()));
         return Behaviors.receive(Command.class)
-                .onMessage(Unanswered.class, late -> late.route() instanceof RoutingTable.To && !late.route().equals(route.get())
-                        ? fail(request.result(), SqlState.CONNECTION_FAILURE, "connection reset by peer", "")
-                        : connecting(context, request, events, route))
+                .onMessage(
+                        Unanswered.class,
+                        late -> late.route() instanceof RoutingTable.To
+                                        && !late.route().equals(route.get())
+                                ? fail(
+                                        request.result(),
+                                        SqlState.CONNECTION_FAILURE,
+                                        "connection reset by peer",
+                                        "")
+                                : connecting(context, request, events, route))
                 .onMessage(Connection.class, connection -> {
                     look.cancel();
                     if (connection.reply() instanceof ConnectProtocol.Connected connected) {

@@ -422,6 +422,12 @@ final class NodeParts {
     void runSql(NodeCommand.RunSql request) {
         statements++;
         String name = "admin-" + statements;
-        context.spawn(AdminStatement.create(request, name, gateway, () -> routes.current().route(request.virtualCluster())), name);
+        context.spawn(
+                AdminStatement.create(
+                        request,
+                        name,
+                        gateway,
+                        () -> routes.current().route(request.virtualCluster())),
+                name);
     }
 }
