@@ -22,7 +22,7 @@ timeline:
   - { at: 4s, id: save, backup: s3://backups/main }
   - { at: 5500ms, id: first, kill: coordinator(backup), for: 42s }
   - { after: save, id: back, restore: { from: s3://backups/main, virtual_cluster: copy } }
-  - { after: save, wait: 2s, id: second, kill: coordinator(restore), for: 1s }
+  - { after: save, wait: 5s, id: second, kill: coordinator(restore), for: 1s }
 
 horizon: 78s
 
