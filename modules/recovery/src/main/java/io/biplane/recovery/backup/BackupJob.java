@@ -79,13 +79,16 @@ public final class BackupJob implements ScheduledJobType {
                 : error;
     }
 
-    /** Files that cannot be deleted are left: without a manifest, nothing reads them. */
+    /**
+     * Files that cannot be deleted are left: without a manifest, nothing reads them. All files stay
+     * if the manifest may have been sent, because it can arrive after any look at the folder.
+     */
     @Override
     public Promise<Boolean> revert(JobContext job) {
         ControlContext context = job.control();
         Optional<BackupState> state = BackupState.of(job.record());
         return Transactions.run(context.kv(), transaction -> release(job, transaction))
-                .flatMap(released -> state.isEmpty()
+                .flatMap(released -> state.isEmpty() || state.get().isCompleting()
                         ? Promise.ready(true)
                         : BackupCollection.open(BackupPlan.of(job.record()).uri(), context)
                                 .flatMap(collection ->

@@ -189,7 +189,7 @@ public final class BackupPlanner {
                     chain.ifPresent(found -> introduced.removeAll(
                             found.last().manifest().coverage().tables()));
                     BackupPlan plan = new BackupPlan(
-                            collection.uri(),
+                            collection.resolvedUri(),
                             coverage,
                             chain.map(found -> found.full().folder()).orElse(""),
                             chain.map(found -> found.last().folder()).orElse(""),

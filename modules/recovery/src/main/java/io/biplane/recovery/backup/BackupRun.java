@@ -59,6 +59,7 @@ final class BackupRun {
             Checkpoints checkpoints = new Checkpoints(job, pieces.size(), state::encode);
             return Workers.forEach(pieces, piece -> export(piece, checkpoints))
                     .flatMap(exported -> manifest())
+                    .then(manifest -> state.beginCompleting())
                     // The checkpoint fails if the job may no longer complete the backup.
                     .flatMap(manifest -> checkpoints
                             .save()

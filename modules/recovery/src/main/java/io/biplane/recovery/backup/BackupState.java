@@ -34,8 +34,11 @@ final class BackupState {
     /** The sum over {@link #files}, which a finished job keeps without them. */
     private Counts counts;
 
+    /** Whether an attempt may have sent the manifest to the storage. */
+    private boolean isCompleting;
+
     BackupState(String folder) {
-        this(folder, new SpanSet(), new ArrayList<>(), Timestamp.ZERO, Counts.ZERO);
+        this(folder, new SpanSet(), new ArrayList<>(), Timestamp.ZERO, Counts.ZERO, false);
     }
 
     private BackupState(
@@ -43,12 +46,14 @@ final class BackupState {
             SpanSet done,
             List<DataFile> files,
             Timestamp gcThreshold,
-            Counts counts) {
+            Counts counts,
+            boolean isCompleting) {
         this.folder = folder;
         this.done = done;
         this.files = files;
         this.gcThreshold = gcThreshold;
         this.counts = counts;
+        this.isCompleting = isCompleting;
     }
 
     /** The state in a job's row; absent before the job has claimed a folder. */
@@ -63,7 +68,8 @@ final class BackupState {
                 SpanSet.read(in),
                 Fields.readList(in, () -> DataFile.read(in)),
                 in.timestamp(),
-                Counts.read(in)));
+                Counts.read(in),
+                in.bool()));
     }
 
     byte[] encode() {
@@ -72,12 +78,12 @@ final class BackupState {
         Fields.writeList(out, files, file -> file.write(out));
         out.timestamp(gcThreshold);
         counts.write(out);
-        return out.toBytes();
+        return out.bool(isCompleting).toBytes();
     }
 
     /** What the row of the finished job keeps. */
     BackupState result() {
-        return new BackupState(folder, new SpanSet(), List.of(), gcThreshold, counts);
+        return new BackupState(folder, new SpanSet(), List.of(), gcThreshold, counts, isCompleting);
     }
 
     String folder() {
@@ -90,6 +96,14 @@ final class BackupState {
 
     Timestamp gcThreshold() {
         return gcThreshold;
+    }
+
+    boolean isCompleting() {
+        return isCompleting;
+    }
+
+    void beginCompleting() {
+        isCompleting = true;
     }
 
     /** The files in key order. */

@@ -74,6 +74,14 @@ public final class BackupCollection {
         return uri;
     }
 
+    /**
+     * The same with an external connection resolved. A job keeps this one, so that it stays in one
+     * place if the connection is replaced.
+     */
+    public String resolvedUri() {
+        return storage.uri();
+    }
+
     /** The folders of the complete full backups, by time. */
     public Promise<List<String>> fullBackups() {
         return backupsIn("")
@@ -248,15 +256,11 @@ public final class BackupCollection {
         return storage.write(LATEST, Bytes.wrap(FileKind.LATEST.write(out -> out.text(folder))));
     }
 
-    /** Deletes the data files of a backup unless it is complete. Its folder stays claimed. */
+    /** Deletes the data files of a backup that will get no manifest. Its folder stays claimed. */
     public Promise<Boolean> discard(String folder) {
         return storage.list(folder + "/")
                 .flatMap(names -> Workers.forEach(
-                        names.contains(folder + MANIFEST)
-                                ? List.<String>of()
-                                : names.stream()
-                                        .filter(name -> !name.endsWith(LOCK))
-                                        .toList(),
+                        names.stream().filter(name -> !name.endsWith(LOCK)).toList(),
                         storage::delete));
     }
 }

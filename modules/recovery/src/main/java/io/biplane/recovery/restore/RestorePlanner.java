@@ -91,7 +91,7 @@ public final class RestorePlanner {
         checkCoverage(coverage);
         Metadata metadata = collection.metadata(last, point.time());
         RestorePlan plan = plan(
-                collection.uri(),
+                collection.resolvedUri(),
                 point,
                 select(metadata.catalog(), coverage, database),
                 metadata.catalog());

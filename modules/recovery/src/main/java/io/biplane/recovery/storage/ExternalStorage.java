@@ -24,6 +24,9 @@ public interface ExternalStorage {
         return error.message().startsWith(Folder.UNAVAILABLE) || KvPort.isUnavailable(error);
     }
 
+    /** The URI of the folder, which is never {@code external://}. */
+    String uri();
+
     /** The content of a file; empty if it does not exist. */
     Promise<Optional<Bytes>> read(String name);
 

@@ -32,13 +32,9 @@ final class Folder implements ExternalStorage {
         this.backend = backend;
     }
 
-    static Promise<ExternalStorage> open(StorageUri uri, ControlContext context) {
-        return open(uri.forUser(context.user()), "", context);
-    }
-
-    private static Promise<ExternalStorage> open(
-            StorageUri uri, String subfolder, ControlContext context) {
-        String folder = uri.folder() + subfolder;
+    static Promise<ExternalStorage> open(StorageUri written, ControlContext context) {
+        StorageUri uri = written.forUser(context.user());
+        String folder = uri.folder();
         String inHost = uri.host() + "/" + folder;
         return switch (uri.scheme()) {
             case S3 -> Promise.ready(new Folder(uri, inHost, viaNode(context, Optional.empty())));
@@ -50,7 +46,7 @@ final class Folder implements ExternalStorage {
             case EXTERNAL ->
                 new ExternalConnections(context)
                         .uriOf(uri.host())
-                        .flatMap(target -> open(target, folder, context));
+                        .flatMap(target -> open(uri.below(target), context));
         };
     }
 
@@ -58,6 +54,11 @@ final class Folder implements ExternalStorage {
             ControlContext context, Optional<NodeId> holder) {
         return request ->
                 context.coordinator().file(new CoordinatorPort.AccessFile(holder, request));
+    }
+
+    @Override
+    public String uri() {
+        return uri.toString();
     }
 
     @Override

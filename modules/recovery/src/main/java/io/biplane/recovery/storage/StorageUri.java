@@ -136,6 +136,12 @@ public record StorageUri(Scheme scheme, String host, String folder, String text)
         return parse(text.replaceFirst(":(//)?", "://" + table));
     }
 
+    /** This URI's path below the folder of {@code base}. Query parameters are left out. */
+    StorageUri below(StorageUri base) {
+        return parse(
+                base.text.replaceFirst("/*(\\?.*)?$", "") + URI.create(text).getRawPath());
+    }
+
     @Override
     public String toString() {
         return text;

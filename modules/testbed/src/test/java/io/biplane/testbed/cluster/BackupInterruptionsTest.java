@@ -247,4 +247,51 @@ class BackupInterruptionsTest extends BackupCluster {
 
         assertThat(table("other", "t")).isEqualTo(table("main", "t"));
     }
+
+    @Test
+    void when_aBackupIsCanceledWhileItsManifestIsUnderWay_then_theChainCanStillBeRestored() {
+        test.cluster.objectStore().latency(Latency.fixed(1_000_000L));
+        run("main", "BACKUP INTO " + URI, "UPDATE t SET v = 'new' WHERE k = 1");
+        int fileCount = files(".dat").size();
+        test.cluster.objectStore().bandwidth(300);
+        String job = start("main", "BACKUP INTO " + LATEST + DETACHED);
+        test.runUntil(() -> files(".dat").size() > fileCount, 30);
+        test.runFor(0.1);
+        assertThat(files("MANIFEST")).hasSize(1);
+
+        run("main", "CANCEL JOB " + job);
+        awaitStatus(job, "canceled");
+        test.runUntil(() -> files("MANIFEST").size() == 2, 30);
+
+        test.cluster.objectStore().bandwidth(1 << 20);
+        run("main", "BACKUP INTO " + LATEST);
+        assertRestoresTo(table("main", "t"));
+    }
+
+    @Test
+    void when_theConnectionOfAPausedJobIsReplaced_then_theJobStaysWhereItBegan() {
+        String create = "CREATE EXTERNAL CONNECTION c AS ";
+        run("main", create + "'s3://bucket/?AUTH=implicit'");
+        String backup = start("main", "BACKUP INTO 'external://c/c'" + DETACHED);
+        test.runUntil(() -> files(".dat").size() >= 8, 30);
+        replaceConnectionDuring("main", backup);
+        assertThat(objects().keySet()).allMatch(name -> name.startsWith(BUCKET));
+
+        run("other", create + URI);
+        String restore = start("other", "RESTORE FROM LATEST IN 'external://c'" + DETACHED);
+        awaitKeys(OTHER, 100);
+        replaceConnectionDuring("other", restore);
+        assertThat(table("other", "t")).isEqualTo(table("main", "t"));
+    }
+
+    private void replaceConnectionDuring(String virtualCluster, String job) {
+        run(virtualCluster, "PAUSE JOB " + job);
+        awaitStatus(job, "paused");
+        run(
+                virtualCluster,
+                "DROP EXTERNAL CONNECTION c",
+                "CREATE EXTERNAL CONNECTION c AS 's3://elsewhere'",
+                "RESUME JOB " + job);
+        awaitStatus(job, "succeeded");
+    }
 }
