@@ -1,5 +1,6 @@
 package io.biplane.sql.parse;
 
+import io.biplane.base.redact.UriCredentials;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -110,7 +111,9 @@ public final class SqlParser {
             default -> "syntax error";
         };
         return new SqlException(
-                SqlState.SYNTAX_ERROR, what + " at or near \"" + token.getText() + "\"", position);
+                SqlState.SYNTAX_ERROR,
+                what + " at or near \"" + UriCredentials.redact(token.getText()) + "\"",
+                position);
     }
 
     /** Ends parsing at the first error. */

@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 public final class UriLiterals {
     /** The first two words of the statements that take a storage URI, supported or not. */
     private static final Pattern TAKES_URI = Pattern.compile(
-            "(?is)(backup|restore|import|export) .*|show backups?|(create|alter) (external|schedule|backup|changefeed)");
+            "(?is)(backup|restore|import|export) .*|(create|alter) (external|schedule|backup|changefeed)");
+
+    /** Two words anywhere, as in CockroachDB's {@code SELECT * FROM [SHOW BACKUP …]}. */
+    private static final Pattern SHOWS_BACKUP = Pattern.compile("(?i)show backups?");
 
     private UriLiterals() {}
 
@@ -34,21 +37,31 @@ public final class UriLiterals {
         BiplaneSqlLexer lexer = new BiplaneSqlLexer(text);
         lexer.removeErrorListeners();
         StringBuilder redacted = new StringBuilder();
-        List<String> head = new ArrayList<>();
+        List<String> words = new ArrayList<>();
         int start = 0;
         Token token;
         do {
             token = lexer.nextToken();
             if (token.getType() == BiplaneSqlLexer.SEMICOLON || token.getType() == Token.EOF) {
                 String statement = text.getText(Interval.of(start, token.getStartIndex() - 1));
-                boolean takesUri = TAKES_URI.matcher(String.join(" ", head)).matches();
-                redacted.append(takesUri ? UriCredentials.redact(statement) : statement);
+                redacted.append(takesUri(words) ? UriCredentials.redact(statement) : statement);
                 start = token.getStartIndex();
-                head.clear();
-            } else if (head.size() < 2 && token.getChannel() == Token.DEFAULT_CHANNEL) {
-                head.add(token.getText());
+                words.clear();
+            } else if (token.getChannel() == Token.DEFAULT_CHANNEL) {
+                words.add(token.getText());
             }
         } while (token.getType() != Token.EOF);
         return redacted.toString();
+    }
+
+    private static boolean takesUri(List<String> words) {
+        for (int i = 1; i < words.size(); i++) {
+            String pair = words.get(i - 1) + " " + words.get(i);
+            if (i == 1 && TAKES_URI.matcher(pair).matches()
+                    || SHOWS_BACKUP.matcher(pair).matches()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

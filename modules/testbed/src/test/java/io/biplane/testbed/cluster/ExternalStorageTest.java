@@ -81,6 +81,9 @@ class ExternalStorageTest {
         assertThat(test.rows("main", "SHOW JOBS").toString())
                 .contains("KEY=redacted")
                 .doesNotContain("hush");
+        assertThat(test.error("main", "BACKUP " + uri))
+                .contains("42601", "KEY=redacted")
+                .doesNotContain("hush");
         assertThat(messages.toString()).contains("KEY=redacted").doesNotContain("hush");
     }
 
