@@ -8,7 +8,6 @@ import io.biplane.testbed.verdict.Finding;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -32,9 +31,6 @@ public final class RestoreCheck {
     private final SimClusters clusters;
     private final Simulation simulation;
 
-    /** By the virtual cluster's full name. */
-    private final Map<String, StoredHistory> histories = new TreeMap<>();
-
     /** In the order in which they began. */
     private final List<Operation> backups = new ArrayList<>();
 
@@ -44,7 +40,12 @@ public final class RestoreCheck {
     public final class Operation {
         private final String name;
         private final String collection;
+
+        /**
+         * Not shared: a delete between two operations can be collected before any sample sees it.
+         */
         private final StoredHistory history;
+
         private final long beganAtNanos = simulation.nowNanos();
 
         /** A backup's time. For a restore, the last change of its catalog before it. */
@@ -55,16 +56,15 @@ public final class RestoreCheck {
 
         private boolean hasSucceeded;
 
+        /** The last change of the catalog that was stored when it ended. */
+        private Timestamp catalogAtEnd = Timestamp.ZERO;
+
         private Operation(String name, String virtualCluster, String uri) {
             this.name = name;
-            // Only the object store is the same place for all clusters.
-            String place =
-                    uri.startsWith("s3:") ? "" : clusters.of(virtualCluster).name();
-            this.collection = place + " " + uri.replaceFirst("/*(\\?.*)?$", "");
-            this.history = histories.computeIfAbsent(
-                    virtualCluster,
-                    any -> new StoredHistory(
-                            clusters.of(virtualCluster), clusters.within(virtualCluster)));
+            this.collection =
+                    place(virtualCluster, uri) + " " + uri.replaceFirst("/*(\\?.*)?$", "");
+            this.history =
+                    new StoredHistory(clusters.of(virtualCluster), clusters.within(virtualCluster));
             sampleWhileRunning(SAMPLE_NANOS);
         }
 
@@ -83,12 +83,21 @@ public final class RestoreCheck {
             history.sample();
             endedAtNanos = simulation.nowNanos();
             hasSucceeded = isSuccess;
+            catalogAtEnd = history.lastCatalogChange();
         }
     }
 
     public RestoreCheck(SimClusters clusters, Simulation simulation) {
         this.clusters = clusters;
         this.simulation = simulation;
+    }
+
+    /** Who shares the storage of a URI: all clusters, one cluster or one virtual cluster. */
+    private String place(String virtualCluster, String uri) {
+        if (uri.startsWith("s3:")) {
+            return "";
+        }
+        return uri.startsWith("nodelocal:") ? clusters.of(virtualCluster).name() : virtualCluster;
     }
 
     /** Notes that a backup as of {@code time} begins. */
@@ -102,8 +111,7 @@ public final class RestoreCheck {
     /** Notes that a restore of the latest backup begins. */
     public Operation restore(String name, String virtualCluster, String uri) {
         Operation restore = new Operation(name, virtualCluster, uri);
-        restore.time =
-                restore.history.catalogChanges().stream().reduce(Timestamp.ZERO, Timestamp::max);
+        restore.time = restore.history.lastCatalogChange();
         restores.add(restore);
         return restore;
     }
@@ -114,7 +122,6 @@ public final class RestoreCheck {
      * @param sinceZero the run's time of an instant of the simulation
      */
     public Finding finding(LongFunction<OptionalLong> sinceZero) {
-        histories.values().forEach(StoredHistory::sample);
         List<Finding> findings = restores.stream()
                 .filter(restore -> restore.hasSucceeded)
                 .map(restore -> compare(restore, sinceZero))
@@ -136,6 +143,7 @@ public final class RestoreCheck {
             return Finding.unknown(
                     restore.name + " restored a collection that no backup step wrote");
         }
+        restore.history.sample();
         SortedMap<String, StoredHistory.Content> restored =
                 restore.history.catalogChanges().tailSet(restore.time, false).stream()
                         .map(restore.history::indexesAt)
@@ -143,8 +151,14 @@ public final class RestoreCheck {
                         .findFirst()
                         .orElseGet(TreeMap::new);
         for (Operation backup : candidates) {
-            if (backup.history.indexesAt(backup.time).equals(restored)) {
-                long count = restored.values().stream()
+            backup.history.sample();
+            SortedMap<String, StoredHistory.Content> source = backup.history.indexesAt(backup.time);
+            // A backup without tables publishes none, so the first tables are a later statement's.
+            if (source.equals(
+                    source.isEmpty()
+                            ? restore.history.indexesAt(restore.catalogAtEnd)
+                            : restored)) {
+                long count = source.values().stream()
                         .mapToLong(StoredHistory.Content::entryCount)
                         .sum();
                 return new Finding(

@@ -83,6 +83,11 @@ final class StoredHistory {
         return times;
     }
 
+    /** Zero if the catalog has never changed. */
+    Timestamp lastCatalogChange() {
+        return catalogChanges().stream().reduce(Timestamp.ZERO, Timestamp::max);
+    }
+
     /**
      * Each readable index at a time, by a name such as {@code defaultdb.kv} or
      * {@code defaultdb.kv@by_value}.

@@ -2,11 +2,13 @@ package io.biplane.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.session.StatementResult;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
 
 class LostLoginTest {
     /** On resuming, the node takes the order to crash before the login reaches the server. */
