@@ -4,9 +4,11 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.Statement.ConflictAction;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.BoundStatement.Returning;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -21,6 +23,7 @@ import io.biplane.sql.typing.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Binds INSERT, UPSERT, UPDATE and DELETE. */
 final class ChangeBinder {
@@ -46,13 +49,29 @@ final class ChangeBinder {
             given = List.of();
             source = new Rel.Values(List.of(row(table, given, List.of())));
         }
+        List<Integer> conflictTarget = conflictTarget(insert.conflictTarget(), table);
+        // A generated key means a new row. Rows restored from another simulation may have that key
+        // already, and neither of the two rows may be lost silently.
+        boolean mustBeNew = generatesKeys(source, table)
+                && (insert.onConflict() == ConflictAction.OVERWRITE
+                        || table.indexes().stream().noneMatch(IndexDescriptor::isUnique));
         return new BoundStatement.Insert(
                 table,
                 source,
-                insert.onConflict(),
-                conflictTarget(insert.conflictTarget(), table),
+                mustBeNew ? ConflictAction.FAIL : insert.onConflict(),
+                mustBeNew ? List.of() : conflictTarget,
                 given,
                 returning(insert.returning(), target));
+    }
+
+    /** Whether a key column of every row comes from {@code unique_rowid()}. */
+    private static boolean generatesKeys(Rel source, TableDescriptor table) {
+        List<List<Scalar>> rows = source instanceof Rel.Values values
+                ? values.rows()
+                : List.of(((Rel.Project) source).columns());
+        return rows.stream()
+                .allMatch(row -> IntStream.range(0, row.size())
+                        .anyMatch(i -> row.get(i) instanceof Scalar.RowId && table.isKeyColumn(i)));
     }
 
     /** Source: PostgreSQL 15 manual, INSERT, "unique index inference". */

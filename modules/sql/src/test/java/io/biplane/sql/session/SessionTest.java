@@ -39,6 +39,24 @@ class SessionTest {
         run("INSERT INTO kv VALUES (1, 'one'), (2, 'two')");
     }
 
+    /** The test server's row ids count from 1. */
+    @Test
+    void when_aGeneratedKeyIsTaken_then_noRowIsLostSilently() {
+        run("CREATE TABLE t (k INT8 PRIMARY KEY DEFAULT unique_rowid(), v STRING)");
+        run("INSERT INTO t SELECT g, 'restored' FROM generate_series(1, 10) AS g");
+        for (String sql : List.of(
+                "UPSERT INTO t (v) VALUES ('new')",
+                "UPSERT INTO t (v) SELECT 'new'",
+                "INSERT INTO t (v) VALUES ('new') ON CONFLICT DO NOTHING")) {
+            assertThat(server.run(session, sql).error().orElseThrow().state())
+                    .as(sql)
+                    .isEqualTo(SqlState.UNIQUE_VIOLATION);
+        }
+        run("UPSERT INTO t VALUES (1, 'named')");
+        assertThat(run("SELECT count(*) FROM t WHERE v = 'restored'").rows())
+                .containsExactly(Row.of(9L));
+    }
+
     @Test
     void when_aStatementIsRepeated_then_itIsParsedAndPlannedOnce() {
         createKv();

@@ -45,7 +45,8 @@ class VerbsTest {
             VerbFacts facts = facts(verb);
             boolean written = VerbKeys.VERBS.stream()
                     .filter(shape -> shape.facts().equals(facts))
-                    .anyMatch(shape -> shape.section().keys().contains(VerbKeys.EXPECT_ERROR));
+                    .anyMatch(shape -> shape.section().keys().stream()
+                            .anyMatch(key -> key.name().equals(VerbKeys.EXPECT_ERROR.name())));
             boolean kept = Arrays.stream(verb.getRecordComponents())
                     .map(RecordComponent::getGenericType)
                     .anyMatch(type -> type.getTypeName().contains(Refusal.class.getName()));
