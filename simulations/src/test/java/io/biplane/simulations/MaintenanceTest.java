@@ -88,6 +88,22 @@ class MaintenanceTest {
     }
 
     @BiplaneTest(seeds = 1)
+    void a_backup_outlasts_an_outage_of_the_object_store(Sql sql, Chaos chaos, SimClock clock) {
+        sql.execute("CREATE TABLE orders (id INT PRIMARY KEY)");
+        sql.execute("INSERT INTO orders VALUES (1), (2)");
+        Fault backup = chaos.inject("backup: s3://backups/main");
+        clock.run("10ms");
+        Fault outage = chaos.inject("object_store_outage: {}");
+        clock.run("2s");
+        assertThat(backup.isOver()).isFalse();
+        outage.heal();
+        clock.await(backup::isOver).within("20s");
+        sql.execute("DROP TABLE orders");
+        sql.execute("RESTORE TABLE orders FROM LATEST IN 's3://backups/main'");
+        assertThat(sql.query("SELECT * FROM orders")).hasSize(2);
+    }
+
+    @BiplaneTest(seeds = 1)
     void a_setting_changes_while_clients_work(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();

@@ -15,6 +15,7 @@ public final class FaultKinds {
             disk.power_loss disk.release disk.stall disk.sync_error disk.sync_latency
             disk.torn_tail disk.wipe host.boot host.exit host.kill host.pause host.power_off
             host.resume network.damage_found network.forget network.heal network.rule
+            object_store.fail object_store.recover
             """.strip().split("\\s+"));
 
     private FaultKinds() {}

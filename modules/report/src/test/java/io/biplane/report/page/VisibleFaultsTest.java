@@ -48,6 +48,7 @@ class VisibleFaultsTest {
             Map.entry("crash_sql_server", "{ node: n2 }"),
             Map.entry("abandon_transaction", "{ node: n4, statement: SELECT 1 }"),
             Map.entry("pause_clients", "kv"),
+            Map.entry("object_store_outage", "{}"),
             Map.entry("connection_storm", "kv"),
             Map.entry("hostile_client", "{ node: n4 }")));
 
@@ -129,10 +130,10 @@ class VisibleFaultsTest {
     void story_and_report_have_every_fault() throws Exception {
         List<String> told = Story.of(run).stream()
                 .filter(line -> line.voice() == Story.Voice.TIMELINE)
-                .map(line -> line.text().split(" ")[0])
+                .map(line -> line.text().split("[ ,]")[0])
                 .toList();
         assertThat(told).containsAll(faults());
         String report = Files.readString(folder.resolve("report.html"));
-        assertThat(faults()).allSatisfy(verb -> assertThat(report).contains(verb + " "));
+        assertThat(faults()).allSatisfy(verb -> assertThat(report).containsPattern(verb + "[ ,]"));
     }
 }

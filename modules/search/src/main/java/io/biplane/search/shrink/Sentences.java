@@ -48,6 +48,18 @@ final class Sentences {
                     "(\\S+) range.split range=(\\S+) right=(\\S+) at=(.*)",
                     "$1 splits $3 off $2 at $4"),
             Wording.of(
+                    "(\\S+) job.started scope=(\\S+) job=(\\S+) type=(.*) node=\\S+",
+                    "$1 starts $4 job $3 of $2"),
+            Wording.of(
+                    "(\\S+) job.adopted scope=(\\S+) job=(\\S+) type=(.*) from=(\\S+)",
+                    "$1 adopts $4 job $3 of $2 from $5"),
+            Wording.of(
+                    "(\\S+) job.status scope=(\\S+) job=(\\S+) type=(.*) status=(\\S+)",
+                    "$1 marks $4 job $3 of $2 as $5"),
+            Wording.of(
+                    "(\\S+) job.checkpoint_refused scope=(\\S+) job=(\\S+) type=(.*)",
+                    "$1 has lost its claim on $4 job $3 of $2"),
+            Wording.of(
                     "(\\S+) range.replicas range=(\\S+) replicas=(.*)",
                     "$1 sees $2 with the replicas $3"),
             Wording.of(

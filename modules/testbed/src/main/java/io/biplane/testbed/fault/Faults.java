@@ -282,9 +282,11 @@ public final class Faults {
         Fault fault = new Fault(simulation, "object_store_outage");
         long failedBefore = store.failedCount();
         Runnable recover = store.fail();
+        simulation.trace().fault(simulation.nowNanos(), "", "object_store.fail", "");
         fault.consistsOf(() -> {
             if (fault.isInForce()) {
                 recover.run();
+                simulation.trace().fault(simulation.nowNanos(), "", "object_store.recover", "");
                 fault.ruleEnded();
             }
         });
