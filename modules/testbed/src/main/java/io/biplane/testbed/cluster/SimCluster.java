@@ -486,7 +486,7 @@ public final class SimCluster {
         return BootstrapLayout.tableSpan(config, virtualCluster, table);
     }
 
-    /** The tables that the virtual clusters have now, whoever has created them. */
+    /** The current tables of all virtual clusters, created by a load or by SQL. */
     public StoredTables storedTables() {
         return new StoredTables(this);
     }
