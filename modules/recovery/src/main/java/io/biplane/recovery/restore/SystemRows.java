@@ -18,6 +18,7 @@ import io.biplane.sqlserver.control.SettingRules;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
@@ -94,20 +95,28 @@ final class SystemRows {
     private Promise<Boolean> replaceUsers(KvTransaction transaction) {
         return Transactions.scan(transaction, SystemTables.users(target), new ArrayList<>())
                 .map(rows -> {
-                    TreeMap<String, String> ids = new TreeMap<>();
+                    TreeMap<String, UserRow> before = new TreeMap<>();
                     for (ScanPage.Pair row : rows) {
-                        ids.put(
+                        before.put(
                                 SystemTables.userOf(target, row.key()),
-                                UserRow.decode(row.value()).id());
+                                UserRow.decode(row.value()));
                         transaction.delete(row.key());
                     }
                     metadata.users()
                             .forEach((name, row) -> transaction.put(
                                     SystemTables.user(target, name),
-                                    new UserRow(row.credential(), ids.getOrDefault(name, row.id()))
+                                    (before.containsKey(name)
+                                                    ? replacing(before.get(name), name, row)
+                                                    : row)
                                             .encode()));
                     return true;
                 });
+    }
+
+    /** The user may lose roles, unless it is root, whose roles do not matter. */
+    private static UserRow replacing(UserRow before, String name, UserRow restored) {
+        UserRow row = before.withCredential(restored.credential()).with(restored.privileges());
+        return name.equals(UserRecord.ROOT) ? row : row.revised();
     }
 
     private void putMemberships(KvTransaction transaction) {

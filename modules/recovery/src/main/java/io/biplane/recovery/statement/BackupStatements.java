@@ -12,10 +12,12 @@ import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.control.SystemPrivileges;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.JobRecord;
 
@@ -63,13 +65,22 @@ final class BackupStatements {
             return restore(restore, session);
         }
         if (statement instanceof BackupStatement.ShowBackups show) {
-            return BackupCollection.open(show.collection(), context).flatMap(BackupListing::paths);
+            return listed(show.collection()).flatMap(BackupListing::paths);
         }
         if (statement instanceof BackupStatement.ShowBackup show) {
-            return BackupCollection.open(show.collection(), context)
+            return listed(show.collection())
                     .flatMap(collection -> BackupListing.objects(collection, show));
         }
         throw InvariantViolation.noCase(statement);
+    }
+
+    /** Whoever may take or restore backups may list them. */
+    private Promise<BackupCollection> listed(String collection) {
+        return SystemPrivileges.has(context, SystemPrivilege.RESTORE)
+                .flatMap(may -> may
+                        ? Promise.ready(true)
+                        : SystemPrivileges.require(context, SystemPrivilege.BACKUP))
+                .flatMap(allowed -> BackupCollection.open(collection, context));
     }
 
     private Promise<ControlReply> backup(

@@ -41,6 +41,7 @@ statement
     | virtualCluster
     | clusterSetting
     | userStatement
+    | systemGrant
     | sessionSetting
     | prepare
     | explain
@@ -78,7 +79,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | grantWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -371,6 +372,19 @@ userStatement
     | REVOKE roles FROM members
     ;
 
+/** SYSTEM, OPTION and the privileges that are no keywords are matched as names. */
+systemGrant
+    : GRANT system=name privileges TO members grantOption?
+    | REVOKE optionFor? system=name privileges FROM members
+    | SHOW system=name GRANTS (FOR members)?
+    ;
+
+privileges : ALL PRIVILEGES? | privilege (COMMA privilege)* ;
+privilege : name | SELECT | CREATE | REFERENCES ;
+grantOption : WITH GRANT name ;
+optionFor : GRANT name FOR ;
+grantWord : GRANTS | PRIVILEGES ;
+
 userOption : PASSWORD (string | NULL) | LOGIN | NOLOGIN ;
 roles : name (COMMA name)* ;
 members : name (COMMA name)* ;
@@ -508,6 +522,7 @@ nonReserved
     | BACKUP | BACKUPS | RESTORE
     | jobWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
+    | grantWord
     | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
     ;
 
@@ -516,6 +531,7 @@ nonReserved
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
+GRANTS : 'grants' ; PRIVILEGES : 'privileges' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
 JOB : 'job' ; JOBS : 'jobs' ; PAUSE : 'pause' ; RESUME : 'resume' ; CANCEL : 'cancel' ;

@@ -4,9 +4,11 @@ import io.biplane.base.key.Span;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.Restricted;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.SystemPrivilege;
 
 /**
  * One session's handle on the control plane: it knows whose session it is, and carries statements
@@ -53,6 +55,21 @@ public interface ControlPlane {
      * @param tag of the statement, for the message
      */
     default Promise<Boolean> checkAdmin(String tag) {
+        return Promise.ready(true);
+    }
+
+    /** Fails with 42501 unless the session's user may run the statement. By default it may. */
+    default Promise<Boolean> authorize(Restricted statement) {
+        return Promise.ready(true);
+    }
+
+    /** Fails with 42501 unless the session's user has the privilege. By default it has. */
+    default Promise<Boolean> require(SystemPrivilege privilege) {
+        return Promise.ready(true);
+    }
+
+    /** Whether the session's user has the privilege. By default it has. */
+    default Promise<Boolean> has(SystemPrivilege privilege) {
         return Promise.ready(true);
     }
 

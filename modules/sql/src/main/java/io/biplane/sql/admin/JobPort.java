@@ -8,8 +8,8 @@ import org.jspecify.annotations.NullMarked;
 import java.util.List;
 
 /**
- * A session's access to the jobs of its virtual cluster. Members of admin see and control all jobs,
- * and other users their own.
+ * A session's access to the jobs of its virtual cluster. Users see and control their own jobs;
+ * those of others need VIEWJOB and CONTROLJOB.
  */
 @NullMarked
 public interface JobPort {

@@ -2,6 +2,7 @@ package io.biplane.sql.ast;
 
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
+import io.biplane.sql.privilege.SystemPrivilege;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -19,6 +20,13 @@ public sealed interface BackupStatement extends RecoveryStatement {
         /** Whether it is a whole cluster, with its users, zones and settings. */
         default boolean isCluster() {
             return this instanceof OwnCluster || this instanceof VirtualCluster;
+        }
+
+        /** That privilege, and what these targets need beside it. */
+        private List<SystemPrivilege> with(SystemPrivilege privilege) {
+            return this instanceof VirtualCluster
+                    ? List.of(privilege, SystemPrivilege.MANAGEVIRTUALCLUSTER)
+                    : List.of(privilege);
         }
     }
 
@@ -55,6 +63,12 @@ public sealed interface BackupStatement extends RecoveryStatement {
             boolean hasRevisionHistory,
             boolean isDetached)
             implements BackupStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return targets.with(SystemPrivilege.BACKUP);
+        }
+
         @Override
         public String tag() {
             return "BACKUP";
@@ -84,6 +98,12 @@ public sealed interface BackupStatement extends RecoveryStatement {
             Optional<Name> newName,
             boolean isDetached)
             implements BackupStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return targets.with(SystemPrivilege.RESTORE);
+        }
+
         @Override
         public String tag() {
             return "RESTORE";
@@ -102,6 +122,12 @@ public sealed interface BackupStatement extends RecoveryStatement {
 
     /** {@code SHOW BACKUPS IN collection}. */
     record ShowBackups(String collection) implements BackupStatement {
+        /** It needs BACKUP or RESTORE. */
+        @Override
+        public boolean isForAnyUser() {
+            return true;
+        }
+
         @Override
         public String tag() {
             return "SHOW BACKUPS";
@@ -116,6 +142,12 @@ public sealed interface BackupStatement extends RecoveryStatement {
     /** {@code SHOW BACKUP FROM subdirectory IN collection [WITH check_files]}. */
     record ShowBackup(String subdirectory, String collection, boolean checksFiles)
             implements BackupStatement {
+        /** It needs BACKUP or RESTORE. */
+        @Override
+        public boolean isForAnyUser() {
+            return true;
+        }
+
         @Override
         public String tag() {
             return "SHOW BACKUP";

@@ -1,12 +1,21 @@
 package io.biplane.sql.ast;
 
+import io.biplane.sql.privilege.SystemPrivilege;
+
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
 import java.util.Optional;
 
 /** A statement on external connections, which are names for storage URIs. */
 @NullMarked
 public sealed interface ConnectionStatement extends RecoveryStatement {
+
+    @Override
+    default List<SystemPrivilege> privileges() {
+        return List.of(SystemPrivilege.EXTERNALCONNECTION);
+    }
+
     @Override
     default boolean isChange() {
         return !(this instanceof Show);

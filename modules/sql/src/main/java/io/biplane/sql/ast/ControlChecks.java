@@ -4,7 +4,9 @@ import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.privilege.SystemPrivilege;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -32,6 +34,17 @@ final class ControlChecks {
     /** Statements on settings are for all, unless they name a virtual cluster. */
     static Optional<String> onlyOperators(Optional<TenantSpec> target, String what) {
         return target.map(other -> what + " can only be called by system operators");
+    }
+
+    /** @param own what a statement on the session's own settings needs */
+    static List<SystemPrivilege> forSettings(Optional<TenantSpec> target, SystemPrivilege own) {
+        return List.of(target.isPresent() ? SystemPrivilege.MANAGEVIRTUALCLUSTER : own);
+    }
+
+    static String settingRefusal(String user, SystemPrivilege missing, String action) {
+        return missing == SystemPrivilege.MANAGEVIRTUALCLUSTER
+                ? missing.refusal(user)
+                : "only users with the " + missing + " privilege are allowed to " + action;
     }
 
     static void checkName(Name name) {

@@ -1,7 +1,9 @@
 package io.biplane.sql.ast;
 
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.privilege.SystemPrivilege;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,7 +13,7 @@ import java.util.Optional;
  *
  * <p>Texts of refusals: docs/reference/virtual-clusters.md §6 and §9.
  */
-public sealed interface ControlStatement extends Statement
+public sealed interface ControlStatement extends Statement, Restricted
         permits ControlStatement.ShowVirtualClusters,
                 ControlStatement.CreateVirtualCluster,
                 ControlStatement.DropVirtualCluster,
@@ -22,6 +24,7 @@ public sealed interface ControlStatement extends Statement
                 ControlStatement.ShowClusterSettings,
                 UserStatement {
     /** The tag of a statement that returns no rows; {@code SHOW} for others. */
+    @Override
     String tag();
 
     /** Whether it changes something, and so is refused in transactions. */
@@ -86,6 +89,12 @@ public sealed interface ControlStatement extends Statement
 
     /** {@code SHOW VIRTUAL CLUSTERS} and {@code SHOW VIRTUAL CLUSTER spec}; rows ordered by id. */
     record ShowVirtualClusters(TenantSpec target) implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.MANAGEVIRTUALCLUSTER);
+        }
+
         @Override
         public String tag() {
             return ControlChecks.SHOW;
@@ -117,6 +126,12 @@ public sealed interface ControlStatement extends Statement
 
     /** {@code CREATE VIRTUAL CLUSTER [IF NOT EXISTS] name}. */
     record CreateVirtualCluster(boolean isIfNotExists, Name name) implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.MANAGEVIRTUALCLUSTER);
+        }
+
         @Override
         public String tag() {
             return "CREATE VIRTUAL CLUSTER";
@@ -150,6 +165,12 @@ public sealed interface ControlStatement extends Statement
     /** {@code DROP VIRTUAL CLUSTER [IF EXISTS] spec [IMMEDIATE]}. */
     record DropVirtualCluster(TenantSpec target, boolean isIfExists, boolean isImmediate)
             implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.MANAGEVIRTUALCLUSTER);
+        }
+
         @Override
         public String tag() {
             return "DROP VIRTUAL CLUSTER";
@@ -184,6 +205,12 @@ public sealed interface ControlStatement extends Statement
 
     /** {@code ALTER VIRTUAL CLUSTER spec RENAME TO name}. */
     record RenameVirtualCluster(TenantSpec target, Name newName) implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.MANAGEVIRTUALCLUSTER);
+        }
+
         @Override
         public String tag() {
             return ControlChecks.ALTER;
@@ -217,6 +244,12 @@ public sealed interface ControlStatement extends Statement
      * SERVICE}.
      */
     record AlterService(TenantSpec target, ServiceAction action) implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.MANAGEVIRTUALCLUSTER);
+        }
+
         @Override
         public String tag() {
             return ControlChecks.ALTER;
@@ -274,6 +307,18 @@ public sealed interface ControlStatement extends Statement
     record SetClusterSetting(
             Optional<TenantSpec> target, Name setting, Optional<String> value, boolean isReset)
             implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return ControlChecks.forSettings(target, SystemPrivilege.MODIFYCLUSTERSETTING);
+        }
+
+        @Override
+        public String refusal(String user, SystemPrivilege missing) {
+            return ControlChecks.settingRefusal(
+                    user, missing, "set cluster setting '" + setting.text() + "'");
+        }
+
         @Override
         public String tag() {
             return target.isPresent()
@@ -317,6 +362,18 @@ public sealed interface ControlStatement extends Statement
      */
     record ShowClusterSetting(Optional<TenantSpec> target, Name setting)
             implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return ControlChecks.forSettings(target, SystemPrivilege.VIEWCLUSTERSETTING);
+        }
+
+        @Override
+        public String refusal(String user, SystemPrivilege missing) {
+            return ControlChecks.settingRefusal(
+                    user, missing, "show cluster setting '" + setting.text() + "'");
+        }
+
         @Override
         public String tag() {
             return ControlChecks.SHOW;
@@ -357,6 +414,17 @@ public sealed interface ControlStatement extends Statement
      */
     record ShowClusterSettings(Optional<TenantSpec> target, boolean isAll)
             implements ControlStatement {
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return ControlChecks.forSettings(target, SystemPrivilege.VIEWCLUSTERSETTING);
+        }
+
+        @Override
+        public String refusal(String user, SystemPrivilege missing) {
+            return ControlChecks.settingRefusal(user, missing, "show cluster settings");
+        }
+
         @Override
         public String tag() {
             return ControlChecks.SHOW;

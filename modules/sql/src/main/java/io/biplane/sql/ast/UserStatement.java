@@ -1,6 +1,7 @@
 package io.biplane.sql.ast;
 
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.privilege.SystemPrivilege;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,13 @@ import java.util.stream.Collectors;
  * A statement on the users and roles of the session's virtual cluster. Sources: PostgreSQL 15
  * manual, "CREATE ROLE" and "GRANT on Roles"; CockroachDB "SHOW USERS".
  */
-public sealed interface UserStatement extends ControlStatement {
+public sealed interface UserStatement extends ControlStatement
+        permits UserStatement.ShowUsers,
+                UserStatement.CreateUser,
+                UserStatement.AlterUser,
+                UserStatement.DropUser,
+                UserStatement.ChangeMembers,
+                SystemGrantStatement {
     @Override
     default Optional<String> refusalToTenants() {
         return Optional.empty();
@@ -27,6 +34,11 @@ public sealed interface UserStatement extends ControlStatement {
     /** {@code SHOW USERS} and {@code SHOW ROLES}, which are the same; rows ordered by name. */
     enum ShowUsers implements UserStatement {
         INSTANCE;
+
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.VIEWSYSTEMDATA);
+        }
 
         @Override
         public String tag() {

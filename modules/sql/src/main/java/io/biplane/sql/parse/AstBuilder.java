@@ -106,6 +106,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.UserStatementContext users) {
             return UserBuilder.statement(users);
         }
+        if (kind instanceof BiplaneSqlParser.SystemGrantContext grant) {
+            return GrantSyntax.system(grant);
+        }
         return sessionStatement(kind);
     }
 

@@ -396,7 +396,7 @@ final class StatementRunner {
         }
         RecoveryPort port = controlPlane.recovery();
         return bounds.cancellation()
-                .orCancelled(controlPlane.checkAdmin(statement.tag()))
+                .orCancelled(controlPlane.authorize(statement))
                 .flatMap(allowed -> {
                     Promise<ControlReply> running = port.run(statement, new RecoverySession());
                     return statement.isChange()

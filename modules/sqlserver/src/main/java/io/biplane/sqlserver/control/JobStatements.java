@@ -7,6 +7,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sqlserver.record.JobRecord;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The statements on jobs and schedules. Source of the errors: CockroachDB {@code pkg/jobs}. */
 @NullMarked
@@ -30,18 +32,15 @@ final class JobStatements implements JobPort {
 
     private final ControlContext context;
     private final Jobs jobs;
-    private final NodeControlPlane plane;
 
-    /** @param plane knows whether the context's user is a member of admin */
-    JobStatements(ControlContext context, NodeControlPlane plane) {
+    JobStatements(ControlContext context) {
         this.context = context;
         this.jobs = new Jobs(context);
-        this.plane = plane;
     }
 
     @Override
     public Promise<List<Object[]>> jobs() {
-        return plane.isAdmin()
+        return SystemPrivileges.has(context, SystemPrivilege.VIEWJOB)
                 .flatMap(seesAll -> Transactions.run(context.kv(), jobs::all)
                         .map(all -> all.stream()
                                 .filter(job -> seesAll || job.user().equals(context.user()))
@@ -77,12 +76,13 @@ final class JobStatements implements JobPort {
 
     @Override
     public Promise<List<Object[]>> schedules() {
-        return plane.checkAdmin("SHOW SCHEDULES").flatMap(allowed -> new Schedules(context).rows());
+        return SystemPrivileges.requireAdmin(context, "SHOW SCHEDULES")
+                .flatMap(allowed -> new Schedules(context).rows());
     }
 
     @Override
     public Promise<Integer> control(JobStatement.ScheduleCommand command, List<Long> ids) {
-        return plane.checkAdmin(command + " SCHEDULES")
+        return SystemPrivileges.requireAdmin(context, command + " SCHEDULES")
                 .flatMap(allowed -> new Schedules(context).control(command, ids));
     }
 
@@ -93,14 +93,26 @@ final class JobStatements implements JobPort {
 
     @Override
     public Promise<?> control(JobStatement.Command command, List<Long> ids) {
-        return plane.isAdmin()
-                .flatMap(controlsAll -> Transactions.run(
-                        context.kv(),
-                        transaction -> control(transaction, command, ids, controlsAll)))
+        return mayControl()
+                .flatMap(may -> Transactions.run(
+                        context.kv(), transaction -> control(transaction, command, ids, may)))
                 .then(changed -> {
                     changed.forEach(jobs::emitStatus);
                     jobs.notifyServers();
                 });
+    }
+
+    /** Whose jobs the user may control. CONTROLJOB does not extend to the jobs of admins. */
+    private Promise<Predicate<String>> mayControl() {
+        if (SystemPrivileges.isTrusted(context.user())) {
+            return Promise.ready(owner -> true);
+        }
+        return UserDirectory.read(context.kv(), context.server().tenant())
+                .map(users -> owner -> owner.equals(context.user())
+                        || SystemPrivileges.isAdmin(users, context.user())
+                        || (SystemPrivilege.CONTROLJOB.isIn(
+                                        SystemPrivileges.held(users, context.user()))
+                                && !SystemPrivileges.isAdmin(users, owner)));
     }
 
     /** Returns the jobs that it has changed. */
@@ -108,16 +120,17 @@ final class JobStatements implements JobPort {
             KvTransaction transaction,
             JobStatement.Command command,
             List<Long> ids,
-            boolean controlsAll) {
+            Predicate<String> mayControl) {
         Promise<List<JobRecord>> all = Promise.ready(new ArrayList<>());
         for (long id : ids) {
             all = all.flatMap(changed -> jobs.table().get(transaction, id).map(job -> {
-                if (!controlsAll && !job.user().equals(context.user())) {
+                if (!mayControl.test(job.user())) {
                     throw SqlError.of(
                                     SqlState.INSUFFICIENT_PRIVILEGE,
                                     "user " + context.user() + " does not have privileges for job "
                                             + id)
-                            .hint("Only its creator and members of admin may control a job.")
+                            .hint(
+                                    "The job of another user needs the CONTROLJOB system privilege, and that of an admin needs the admin role.")
                             .toException();
                 }
                 JobStatus next = next(command, job);

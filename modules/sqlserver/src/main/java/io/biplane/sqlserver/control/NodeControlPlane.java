@@ -12,13 +12,13 @@ import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.Restricted;
 import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
-import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sql.privilege.SystemPrivilege;
 
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,9 +52,9 @@ public final class NodeControlPlane
     public Promise<ControlReply> submit(ControlStatement statement) {
         Promise<ControlReply> reply;
         try {
-            reply = isTrusted(context.user())
+            reply = SystemPrivileges.isTrusted(context.user())
                     ? statement.accept(this)
-                    : checkAdmin(statement.tag()).flatMap(allowed -> statement.accept(this));
+                    : authorize(statement).flatMap(allowed -> statement.accept(this));
         } catch (SqlException refused) {
             return Promise.ready(new ControlReply.Refused(refused.error()));
         }
@@ -84,7 +84,10 @@ public final class NodeControlPlane
     @Override
     public Promise<FingerprintPort> fingerprints(FingerprintStatement statement) {
         Fingerprints.check(statement, context.server());
-        return checkAdmin(statement.tag()).map(allowed -> new Fingerprints(context));
+        return (statement instanceof FingerprintStatement.FromVirtualCluster
+                        ? require(SystemPrivilege.MANAGEVIRTUALCLUSTER)
+                        : checkAdmin(statement.tag()))
+                .map(allowed -> new Fingerprints(context));
     }
 
     @Override
@@ -100,7 +103,7 @@ public final class NodeControlPlane
 
     @Override
     public JobPort jobs() {
-        return new JobStatements(context, this);
+        return new JobStatements(context);
     }
 
     @Override
@@ -124,32 +127,24 @@ public final class NodeControlPlane
                 context.server().tenant().isSystem(), context.server().settings());
     }
 
-    /** Whether somebody may do everything without being looked up. */
-    private static boolean isTrusted(String user) {
-        return user.equals(UserRecord.ROOT) || user.equals(ControlContext.NODE_USER);
+    @Override
+    public Promise<Boolean> authorize(Restricted statement) {
+        return SystemPrivileges.authorize(context, statement);
     }
 
-    Promise<Boolean> isAdmin() {
-        if (isTrusted(context.user())) {
-            return Promise.ready(true);
-        }
-        return UserDirectory.read(context.kv(), context.server().tenant()).map(users -> {
-            UserRecord user = users.get(context.user());
-            return user != null && user.isAdmin();
-        });
+    @Override
+    public Promise<Boolean> require(SystemPrivilege privilege) {
+        return SystemPrivileges.require(context, privilege);
     }
 
-    /** The one place that decides which user may make which: members of admin, all. */
+    @Override
+    public Promise<Boolean> has(SystemPrivilege privilege) {
+        return SystemPrivileges.has(context, privilege);
+    }
+
     @Override
     public Promise<Boolean> checkAdmin(String tag) {
-        return isAdmin().map(isAdmin -> {
-            if (!isAdmin) {
-                throw new SqlException(
-                        SqlState.INSUFFICIENT_PRIVILEGE,
-                        "only members of role admin may run " + tag);
-            }
-            return true;
-        });
+        return SystemPrivileges.requireAdmin(context, tag);
     }
 
     /**

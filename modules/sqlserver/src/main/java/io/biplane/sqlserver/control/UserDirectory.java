@@ -5,6 +5,8 @@ import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
+import io.biplane.sql.privilege.GrantChange;
+import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sqlserver.change.UsersRead;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Users and roles as the rows of a virtual cluster say. */
 public final class UserDirectory {
@@ -38,13 +41,45 @@ public final class UserDirectory {
     }
 
     static Promise<TreeMap<String, UserRecord>> read(KvTransaction transaction, TenantId tenant) {
+        return stored(transaction, tenant).map(Stored::users);
+    }
+
+    /**
+     * The rows as read.
+     *
+     * @param rows by name. That of public, which is no user, holds its system privileges.
+     * @param roles the roles granted to each member
+     */
+    record Stored(TreeMap<String, UserRow> rows, TreeMap<String, TreeSet<String>> roles) {
+        TreeMap<String, UserRecord> users() {
+            TreeMap<String, UserRecord> users = new TreeMap<>();
+            users.put(
+                    UserRecord.ADMIN, user(UserRecord.ADMIN, new UserRow(UserRecord.NO_LOGIN, "")));
+            rows.forEach((name, row) -> users.put(name, user(name, row)));
+            users.remove(GrantChange.PUBLIC);
+            return users;
+        }
+
+        private UserRecord user(String name, UserRow row) {
+            List<String> memberOf = List.copyOf(roles.getOrDefault(name, new TreeSet<>()));
+            List<String> all = closure(roles, name);
+            PrivilegeSet privileges = Stream.concat(all.stream(), Stream.of(GrantChange.PUBLIC))
+                    .filter(rows::containsKey)
+                    .map(role -> rows.get(role).privileges())
+                    .reduce(row.privileges(), PrivilegeSet::with);
+            return new UserRecord(
+                    name, row.id(), row.credential(), memberOf, all, privileges, row.revision());
+        }
+    }
+
+    static Promise<Stored> stored(KvTransaction transaction, TenantId tenant) {
         return Transactions.scan(transaction, SystemTables.users(tenant), new ArrayList<>())
                 .flatMap(users -> Transactions.scan(
                                 transaction, SystemTables.roleMembers(tenant), new ArrayList<>())
-                        .map(members -> directory(tenant, users, members)));
+                        .map(members -> stored(tenant, users, members)));
     }
 
-    private static TreeMap<String, UserRecord> directory(
+    private static Stored stored(
             TenantId tenant, List<ScanPage.Pair> users, List<ScanPage.Pair> members) {
         TreeMap<String, TreeSet<String>> roles = new TreeMap<>();
         members.forEach(row -> {
@@ -52,21 +87,10 @@ public final class UserDirectory {
             roles.computeIfAbsent(member.member(), name -> new TreeSet<>()).add(member.role());
         });
         roles.computeIfAbsent(UserRecord.ROOT, name -> new TreeSet<>()).add(UserRecord.ADMIN);
-        TreeMap<String, UserRecord> directory = new TreeMap<>();
-        directory.put(
-                UserRecord.ADMIN,
-                user(UserRecord.ADMIN, new UserRow(UserRecord.NO_LOGIN, ""), roles));
-        for (ScanPage.Pair row : users) {
-            String name = SystemTables.userOf(tenant, row.key());
-            directory.put(name, user(name, UserRow.decode(row.value()), roles));
-        }
-        return directory;
-    }
-
-    private static UserRecord user(
-            String name, UserRow row, TreeMap<String, TreeSet<String>> granted) {
-        List<String> memberOf = List.copyOf(granted.getOrDefault(name, new TreeSet<>()));
-        return new UserRecord(name, row.id(), row.credential(), memberOf, closure(granted, name));
+        TreeMap<String, UserRow> rows = new TreeMap<>();
+        users.forEach(row ->
+                rows.put(SystemTables.userOf(tenant, row.key()), UserRow.decode(row.value())));
+        return new Stored(rows, roles);
     }
 
     /** All roles that a member belongs to, directly or through others. */

@@ -5,6 +5,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.SystemGrantStatement;
 import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -43,7 +44,7 @@ final class UserStatements {
 
     /** What one statement does to the rows it has read. */
     private interface Change {
-        void apply(KvTransaction transaction, TreeMap<String, UserRecord> users);
+        void apply(KvTransaction transaction, UserDirectory.Stored stored);
     }
 
     static Promise<ControlReply> run(ControlContext context, UserStatement statement) {
@@ -51,16 +52,20 @@ final class UserStatements {
             return UserDirectory.read(context.kv(), context.server().tenant())
                     .map(UserStatements::shown);
         } else if (statement instanceof UserStatement.CreateUser create) {
-            return change(context, (rows, users) -> create(context, rows, users, create));
+            return change(context, (rows, stored) -> create(context, rows, stored.users(), create));
         } else if (statement instanceof UserStatement.AlterUser alter) {
-            return change(context, (rows, users) -> alter(context, rows, users, alter));
+            return change(context, (rows, stored) -> alter(context, rows, stored, alter));
         } else if (statement instanceof UserStatement.DropUser drop) {
             // Servers learn from their next read that the user's sessions have to end.
-            return change(context, (rows, users) -> drop(context, rows, users, drop))
+            return change(context, (rows, stored) -> drop(context, rows, stored.users(), drop))
                     .flatMap(done ->
                             LeaseHolders.awaitAfter("the change", context).map(read -> done));
         } else if (statement instanceof UserStatement.ChangeMembers members) {
-            return change(context, (rows, users) -> changeMembers(context, rows, users, members));
+            return change(
+                    context,
+                    (rows, stored) -> changeMembers(context, rows, stored.users(), members));
+        } else if (statement instanceof SystemGrantStatement grants) {
+            return SystemGrants.run(context, grants);
         }
         throw InvariantViolation.noCase(statement);
     }
@@ -69,8 +74,8 @@ final class UserStatements {
         TenantId tenant = context.server().tenant();
         return Transactions.run(
                         context.kv(),
-                        transaction -> UserDirectory.read(transaction, tenant).map(users -> {
-                            change.apply(transaction, users);
+                        transaction -> UserDirectory.stored(transaction, tenant).map(stored -> {
+                            change.apply(transaction, stored);
                             return true;
                         }))
                 .flatMap(done -> UserDirectory.refresh(context.server(), context.kv())
@@ -132,9 +137,9 @@ final class UserStatements {
     private static void alter(
             ControlContext context,
             KvTransaction rows,
-            TreeMap<String, UserRecord> users,
+            UserDirectory.Stored stored,
             UserStatement.AlterUser alter) {
-        Optional<UserRecord> user = find(users, alter.name(), alter.isIfExists());
+        Optional<UserRecord> user = find(stored.users(), alter.name(), alter.isIfExists());
         if (user.isEmpty()) {
             return;
         }
@@ -145,7 +150,11 @@ final class UserStatements {
                     alter.name().position());
         }
         String credential = credential(context, alter.options(), user.get());
-        put(context, rows, user.get().name(), new UserRow(credential, user.get().id()));
+        put(
+                context,
+                rows,
+                user.get().name(),
+                stored.rows().get(user.get().name()).withCredential(credential));
     }
 
     private static Optional<UserRecord> find(

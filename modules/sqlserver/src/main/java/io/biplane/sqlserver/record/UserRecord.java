@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.record;
 
+import io.biplane.sql.privilege.PrivilegeSet;
+
 import java.util.List;
 
 /**
@@ -9,9 +11,17 @@ import java.util.List;
  * @param credential what proves it: the text of a verifier, or one of the words below
  * @param memberOf roles that it was granted, by name
  * @param roles these, and all that they belong to in turn
+ * @param privileges its system privileges, with those of its roles and of public
+ * @param revision that of its {@link UserRow}
  */
 public record UserRecord(
-        String name, String id, String credential, List<String> memberOf, List<String> roles) {
+        String name,
+        String id,
+        String credential,
+        List<String> memberOf,
+        List<String> roles,
+        PrivilegeSet privileges,
+        long revision) {
     /** Nothing has to be proven: {@code root}, until it has a password. */
     public static final String TRUSTED = "";
     /** It has no password, so nobody can log in as it. */
@@ -32,7 +42,7 @@ public record UserRecord(
 
     /** One whose roles belong to no others. */
     public UserRecord(String name, String credential, List<String> memberOf) {
-        this(name, "", credential, memberOf, memberOf);
+        this(name, "", credential, memberOf, memberOf, PrivilegeSet.NONE, 0);
     }
 
     public boolean canLogin() {

@@ -1,0 +1,151 @@
+package io.biplane.testbed.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.base.id.ClusterVersion;
+import io.biplane.sql.session.StatementResult;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** GRANT SYSTEM through SQL. Root's statements run on another node than the user's. */
+class SystemPrivilegesTest {
+    /** A privilege, and a statement that is refused without it. */
+    private static final String CASES = """
+            MANAGEVIRTUALCLUSTER | CREATE VIRTUAL CLUSTER app
+            MANAGEVIRTUALCLUSTER | SHOW VIRTUAL CLUSTERS
+            MANAGEVIRTUALCLUSTER | ALTER VIRTUAL CLUSTER app SET CLUSTER SETTING sql.defaults.distsql = 'off'
+            MANAGEVIRTUALCLUSTER | SHOW EXPERIMENTAL_FINGERPRINTS FROM VIRTUAL CLUSTER app
+            MANAGEVIRTUALCLUSTER | DROP VIRTUAL CLUSTER app
+            MODIFYCLUSTERSETTING | SET CLUSTER SETTING server.time_until_store_dead = '6m'
+            VIEWCLUSTERSETTING   | SHOW CLUSTER SETTING version
+            VIEWCLUSTERSETTING   | SHOW CLUSTER SETTINGS
+            VIEWSYSTEMDATA       | SHOW USERS
+            BACKUP               | BACKUP DATABASE shop INTO 's3://bucket/shop'
+            BACKUP               | SHOW BACKUPS IN 's3://bucket/shop'
+            RESTORE              | RESTORE DATABASE shop FROM LATEST IN 's3://bucket/shop' WITH new_db_name = 'copy'
+            EXTERNALCONNECTION   | CREATE EXTERNAL CONNECTION store AS 's3://bucket/store'
+            """;
+
+    private TestCluster test;
+    private TestClient root;
+    private TestClient ada;
+
+    private void up(ClusterVersion release) {
+        test = TestCluster.up(TestCluster.standard(release));
+        root = test.client("root");
+        root.connect("n1", "system");
+        root("CREATE USER ada PASSWORD 'secret'", "CREATE ROLE staff", "CREATE ROLE ops");
+        ada = test.client("ada");
+        ada.connect("n2", "system", "ada", "secret");
+    }
+
+    @AfterEach
+    void close() {
+        test.close();
+    }
+
+    private void root(String... statements) {
+        for (String statement : statements) {
+            assertThat(root.execute(statement).error()).as(statement).isEmpty();
+        }
+    }
+
+    /** The rows, or the error. */
+    private static String answer(TestClient client, String sql) {
+        StatementResult result = client.execute(sql);
+        return result.error()
+                .map(error -> error.code() + " " + error.message())
+                .orElseGet(() -> result.rows().toString());
+    }
+
+    @Test
+    void when_aPrivilegeIsGrantedAndRevoked_then_itsStatementsRunOnlyInBetween() {
+        up(TestCluster.V25_4);
+        root("CREATE DATABASE shop");
+        CASES.lines().map(line -> line.split(" +\\| ")).forEach(row -> {
+            root(
+                    "GRANT SYSTEM ALL TO ada",
+                    "REVOKE SYSTEM " + row[0] + ", RESTORE, MODIFYCLUSTERSETTING FROM ada");
+            assertThat(answer(ada, row[1])).as(row[1]).startsWith("42501").contains(row[0]);
+            root("REVOKE SYSTEM ALL FROM ada", "GRANT SYSTEM " + row[0] + " TO ada");
+            assertThat(ada.execute(row[1]).error()).as(row[1]).isEmpty();
+            root("REVOKE SYSTEM " + row[0] + " FROM ada");
+            assertThat(answer(ada, row[1])).as(row[1]).startsWith("42501").contains(row[0]);
+        });
+    }
+
+    @Test
+    void when_aRoleOrPublicHoldsAPrivilege_then_theUserInheritsIt() {
+        up(TestCluster.V25_4);
+        root(
+                "GRANT SYSTEM MANAGEVIRTUALCLUSTER TO ops",
+                "GRANT ops TO staff",
+                "GRANT staff TO ada");
+        root(
+                "GRANT SYSTEM VIEWCLUSTERSETTING TO public",
+                "ALTER ROLE ops NOLOGIN",
+                "CREATE USER bob",
+                "GRANT SYSTEM BACKUP TO bob");
+        assertThat(answer(ada, "SHOW VIRTUAL CLUSTERS")).contains("main");
+        assertThat(answer(ada, "SHOW CLUSTER SETTING version")).contains("25.4");
+        assertThat(answer(ada, "SHOW SYSTEM GRANTS"))
+                .isEqualTo(answer(root, "SHOW SYSTEM GRANTS FOR ada"))
+                .contains("ops", "MANAGEVIRTUALCLUSTER", "public")
+                .doesNotContain("bob");
+        assertThat(answer(root, "SHOW USERS")).doesNotContain("public");
+
+        root("REVOKE ops FROM staff", "DROP USER bob", "CREATE USER bob");
+        assertThat(answer(ada, "SHOW VIRTUAL CLUSTERS"))
+                .isEqualTo("42501 user ada does not have MANAGEVIRTUALCLUSTER system privilege");
+        assertThat(answer(root, "SHOW SYSTEM GRANTS")).doesNotContain("bob");
+    }
+
+    @Test
+    void when_aUserPassesAPrivilegeOn_then_itNeedsTheGrantOption() {
+        up(TestCluster.V25_4);
+        String pass = "GRANT SYSTEM VIEWJOB TO staff";
+        root("GRANT SYSTEM VIEWJOB TO ada");
+        assertThat(answer(ada, pass))
+                .isEqualTo("42501 user ada missing WITH GRANT OPTION privilege on VIEWJOB");
+        root("GRANT SYSTEM VIEWJOB TO ada WITH GRANT OPTION");
+        assertThat(answer(ada, pass)).isEqualTo("[]");
+        assertThat(answer(ada, "GRANT SYSTEM ALL TO ada")).startsWith("42501");
+        root("REVOKE GRANT OPTION FOR SYSTEM VIEWJOB FROM ada");
+        assertThat(answer(ada, pass)).startsWith("42501");
+        assertThat(answer(root, "GRANT SYSTEM VIEWJOB TO nobody")).startsWith("42704");
+        assertThat(answer(root, "GRANT SYSTEM SELECT TO ada")).startsWith("0LP01");
+        assertThat(answer(root, "REVOKE SYSTEM VIEWJOB FROM admin")).startsWith("0LP01");
+    }
+
+    @Test
+    void when_aJobIsAnothers_then_itNeedsViewjobAndControljob() {
+        up(TestCluster.V25_4);
+        root("CREATE USER bob PASSWORD 'secret'", "GRANT SYSTEM BACKUP TO bob");
+        TestClient bob = test.client("bob");
+        bob.connect("n3", "system", "bob", "secret");
+        long ofBob = bob.execute("BACKUP INTO 's3://bucket/bob'").rows().get(0).longValue(0);
+        long ofRoot =
+                root.execute("BACKUP INTO 's3://bucket/root'").rows().get(0).longValue(0);
+        assertThat(ada.execute("SHOW JOBS").rows()).isEmpty();
+        root("GRANT SYSTEM VIEWJOB TO ada");
+        assertThat(ada.execute("SHOW JOBS").rows()).hasSize(2);
+        assertThat(ada.execute("PAUSE JOB " + ofBob)
+                        .error()
+                        .orElseThrow()
+                        .hint()
+                        .toString())
+                .contains("CONTROLJOB");
+        root("GRANT SYSTEM CONTROLJOB TO ada");
+        assertThat(answer(ada, "PAUSE JOB " + ofBob)).contains("job with status succeeded");
+        assertThat(answer(ada, "PAUSE JOB " + ofRoot)).startsWith("42501");
+    }
+
+    @Test
+    void when_theReleaseIsBefore252_then_thereIsOneReplicationPrivilege() {
+        up(TestCluster.V25_1);
+        assertThat(answer(root, "GRANT SYSTEM REPLICATIONDEST TO ada"))
+                .isEqualTo("0LP01 invalid privilege type REPLICATIONDEST for system");
+        root("GRANT SYSTEM REPLICATION TO ada");
+    }
+}
