@@ -4,7 +4,9 @@ import io.biplane.runner.live.DemoRequest;
 import io.biplane.runner.live.DemoRequest.Access;
 import io.biplane.runner.live.DemoRequest.Cluster;
 import io.biplane.runner.live.DemoRequest.Files;
+import io.biplane.runner.live.DemoRequest.FirstPorts;
 import io.biplane.runner.live.DemoRequest.Layout;
+import io.biplane.runner.live.DemoRequest.Standby;
 import io.biplane.search.process.BuildId;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
@@ -20,6 +22,7 @@ import java.util.Optional;
 public final class DemoFlags {
     private static final int GLOBAL_NODES = 9;
     private static final int NODES = 3;
+    private static final int STANDBY_PORT_OFFSET = 100;
 
     @Option(
             names = "--nodes",
@@ -48,6 +51,36 @@ public final class DemoFlags {
             names = "--virtualized-empty",
             description = "Start with only the system virtual cluster.")
     private boolean isEmpty;
+
+    @Option(
+            names = "--release",
+            paramLabel = "VERSION",
+            description = "Release that the cluster runs, such as 24.3. Default: 25.2.")
+    private Optional<String> release = Optional.empty();
+
+    @Option(
+            names = "--standby",
+            description = "Add an empty virtualized cluster to replicate into. The two clusters"
+                    + " are named primary and standby.")
+    private boolean hasStandby;
+
+    @Option(
+            names = "--standby-release",
+            paramLabel = "VERSION",
+            description = "Release that the standby runs. Default: that of the primary.")
+    private Optional<String> standbyRelease = Optional.empty();
+
+    @Option(
+            names = "--standby-sql-port",
+            paramLabel = "N",
+            description = "As --sql-port, for the standby. Default: 100 above --sql-port.")
+    private Optional<Integer> standbySqlPort = Optional.empty();
+
+    @Option(
+            names = "--standby-http-port",
+            paramLabel = "N",
+            description = "As --http-port, for the standby. Default: 100 above --http-port.")
+    private Optional<Integer> standbyHttpPort = Optional.empty();
 
     @Option(
             names = "--insecure",
@@ -121,7 +154,8 @@ public final class DemoFlags {
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "Serve this scenario's cluster while its timeline runs.")
+            description = "Serve this scenario's cluster while its timeline runs. A second cluster"
+                    + " gets the standby's ports.")
     private Optional<Path> scenario = Optional.empty();
 
     @Option(
@@ -152,13 +186,47 @@ public final class DemoFlags {
         // The load balancer's port lies before the first node's.
         checkPort("--sql-port", sqlPort, 2);
         checkPort("--http-port", httpPort, 1);
+        standbySqlPort.ifPresent(port -> checkPort("--standby-sql-port", port, 2));
+        standbyHttpPort.ifPresent(port -> checkPort("--standby-http-port", port, 1));
+        checkClusters();
+        List<FirstPorts> ports = List.of(
+                new FirstPorts(sqlPort, httpPort),
+                new FirstPorts(
+                        standbySqlPort.orElse(sqlPort + STANDBY_PORT_OFFSET),
+                        standbyHttpPort.orElse(httpPort + STANDBY_PORT_OFFSET)));
+        Optional<Standby> standby =
+                hasStandby ? Optional.of(new Standby(standbyRelease)) : Optional.empty();
         return new DemoRequest(
                 BuildId.running(),
                 typed,
-                new Cluster(scenario, count, layout(), localities, isGlobal, hasLoad, chosen),
-                new Access(host, sqlPort, httpPort, password(environment), files(environment)),
+                new Cluster(
+                        scenario,
+                        count,
+                        layout(),
+                        localities,
+                        isGlobal,
+                        hasLoad,
+                        chosen,
+                        release,
+                        standby),
+                new Access(host, ports, password(environment), files(environment)),
                 statements,
                 recording);
+    }
+
+    private void checkClusters() {
+        if (scenario.isPresent()
+                && (hasStandby || release.isPresent() || standbyRelease.isPresent())) {
+            throw CommandFailure.usage("--scenario defines the clusters and their versions; leave"
+                    + " out --standby, --release and --standby-release, or edit the file");
+        }
+        boolean describesStandby = standbyRelease.isPresent()
+                || standbySqlPort.isPresent()
+                || standbyHttpPort.isPresent();
+        if (describesStandby && !hasStandby && scenario.isEmpty()) {
+            throw CommandFailure.usage("--standby-release, --standby-sql-port and"
+                    + " --standby-http-port need a standby; add --standby");
+        }
     }
 
     private static void checkPort(String flag, int port, int least) {

@@ -41,11 +41,16 @@ class DemoFlagsTest {
         assertRefused("--sql-port has to be 2 or more", "demo", "--sql-port", "0");
         assertRefused(
                 "192.0.2.1 is no address of this machine", "demo", "--listen-host", "192.0.2.1");
+        assertRefused("add --standby", "demo", "--standby-release", "25.2");
         assertRefused(
-                "the scenario has several clusters",
+                "--scenario defines the clusters", "demo", "--standby", "--scenario", "a.yaml");
+        assertRefused(
+                "--standby-sql-port has to be 2", "demo", "--standby", "--standby-sql-port", "1");
+        assertRefused(
+                "--release 22.1 is not a simulated release; choose one of 23.2, ",
                 "demo",
-                "--scenario",
-                "../../scenarios/operations/two-clusters.yaml");
+                "--release",
+                "22.1");
     }
 
     @Test

@@ -10,13 +10,17 @@ import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.node.change.NodeChange;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Where real sockets meet a simulated cluster. In virtual time there is one more machine,
+ * Where real sockets meet the simulated clusters. In virtual time there is one more machine,
  * {@value #HOST}, from which all clients seem to come.
  *
  * <p>Made once a session, live or replayed, before its first input; the simulation's thread.
@@ -32,17 +36,17 @@ public final class Border {
     private static final int CORES = 64;
 
     private final Simulation simulation;
-    private final SimCluster cluster;
+    private final SimClusters clusters;
 
     /**
      * Adds the machine outside.
      *
      * @param link from and to all other machines
-     * @param virtualCluster whose health the load balancer asks for
+     * @param homes the virtual cluster whose health a cluster's load balancer asks for
      */
-    public Border(SimCluster cluster, LinkSpec link, String virtualCluster) {
-        this.cluster = cluster;
-        this.simulation = cluster.simulation();
+    public Border(SimClusters clusters, LinkSpec link, Function<SimCluster, String> homes) {
+        this.clusters = clusters;
+        this.simulation = clusters.all().get(0).simulation();
         Host outside = simulation.addHost(HOST, HostSpec.defaults().cores(CORES));
         for (Host host : simulation.hosts()) {
             if (host != outside) {
@@ -50,15 +54,33 @@ public final class Border {
                 simulation.network().link(host.name(), HOST, Optional.of(link));
             }
         }
-        Outside.Backend backend = new Outside.Backend(Loads.balancerOf(cluster), virtualCluster);
+        Map<String, Outside.Backend> backends = new TreeMap<>();
+        for (SimCluster cluster : clusters.all()) {
+            backends.put(
+                    balancerOf(cluster),
+                    new Outside.Backend(Loads.balancerOf(cluster), homes.apply(cluster)));
+        }
         ActorSystem<Outside.Command> system =
-                outside.boot(services -> Outside.create(services, simulation.egress(), backend));
+                outside.boot(services -> Outside.create(services, simulation.egress(), backends));
         simulation.inbox().onInput(CHANNEL, input -> system.tell((BorderInput) input));
         onProcess((node, isUp) -> {
             if (isUp) {
                 simulation.after(0, () -> system.tell(new Outside.StartedAnew(node)));
             }
         });
+    }
+
+    /**
+     * Stands for a node at a load balancer's port: empty, or {@code standby.} beside another
+     * cluster.
+     */
+    public static String balancerOf(SimCluster cluster) {
+        return cluster.fullName("");
+    }
+
+    /** Whether a port's node is a {@link #balancerOf}. */
+    public static boolean isBalancer(String node) {
+        return node.isEmpty() || node.endsWith(".");
     }
 
     /** Has somebody take what the simulation says to sockets; he must return at once. */
@@ -73,7 +95,7 @@ public final class Border {
      */
     public void onProcess(BiConsumer<String, Boolean> listener) {
         simulation.trace().onStateChange(event -> {
-            if (!cluster.has(event.host())) {
+            if (clusters.on(event.host()).isEmpty()) {
                 return;
             }
             if (event instanceof TraceEvent.StateChanged changed

@@ -16,7 +16,7 @@ public sealed interface BorderInput extends Outside.Command, TraceContent {
     /**
      * Somebody connected to a port.
      *
-     * @param node whose port it is; empty for that of the load balancer
+     * @param node whose port it is; see {@link Border#balancerOf} for a load balancer's
      * @param isLocal whether it is a unix socket
      * @param secrets drawn for this connection, outside the simulation
      */

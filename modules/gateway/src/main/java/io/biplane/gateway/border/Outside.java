@@ -47,7 +47,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
 
     private final HostServices services;
     private final Egress egress;
-    private final Backend backend;
+    /** By {@link Border#balancerOf}. */
+    private final Map<String, Backend> backends;
+
     private final ActorRef<PortProtocol.Event> events;
     private final ActorRef<LoadBalancer.Picked> picks;
     private final Map<Long, Line> lines = new TreeMap<>();
@@ -81,6 +83,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
 
     /** One connection. */
     private static final class Line {
+        /** The node or load balancer that the client connected to. */
+        private final String port;
+
         /** Empty while the load balancer chooses. */
         private Optional<String> node;
         /**
@@ -99,7 +104,8 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         private boolean isHungUp;
 
         Line(String node) {
-            this.node = Optional.of(node).filter(name -> !name.isEmpty());
+            this.port = node;
+            this.node = Optional.of(node).filter(name -> !Border.isBalancer(name));
             this.triesLeft = this.node.isPresent() ? 0 : BALANCER_TRIES;
         }
 
@@ -110,19 +116,23 @@ final class Outside extends AbstractBehavior<Outside.Command> {
     }
 
     private Outside(
-            ActorContext<Command> context, HostServices services, Egress egress, Backend backend) {
+            ActorContext<Command> context,
+            HostServices services,
+            Egress egress,
+            Map<String, Backend> backends) {
         super(context);
         this.services = services;
         this.egress = egress;
-        this.backend = backend;
+        this.backends = backends;
         this.events = context.messageAdapter(PortProtocol.Event.class, FromPort::new);
         this.picks = context.messageAdapter(LoadBalancer.Picked.class, Chosen::new);
         services.transport()
                 .onPeerLost(context.messageAdapter(Transport.PeerLost.class, Lost::new));
     }
 
-    static Behavior<Command> create(HostServices services, Egress egress, Backend backend) {
-        return Behaviors.setup(context -> new Outside(context, services, egress, backend));
+    static Behavior<Command> create(
+            HostServices services, Egress egress, Map<String, Backend> backends) {
+        return Behaviors.setup(context -> new Outside(context, services, egress, backends));
     }
 
     @Override
@@ -144,7 +154,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         long connection = connected.connection();
         lines.put(connection, new Line(connected.node()));
         pass(new PortProtocol.Open(connection, connected.isLocal(), connected.secrets(), events));
-        if (connected.node().isEmpty()) {
+        if (Border.isBalancer(connected.node())) {
             choose(connection, "");
         }
         return this;
@@ -152,6 +162,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
 
     /** Has the load balancer choose a node. */
     private void choose(long connection, String avoided) {
+        Backend backend = backends.get(lines.get(connection).port);
         services.transport()
                 .send(
                         backend.balancer(),

@@ -35,11 +35,11 @@ public final class Console {
      */
     public Console(LiveRun run, StepReader steps, Tempo tempo, String home) {
         this.simulation = run.simulation();
-        this.statement = new Statement(run.clusters().all().get(0), home);
+        this.statement = new Statement(run.clusters(), home);
         add(new TimeCommand(run, tempo));
         add(new FaultCommand(run, steps));
         add(new VirtualClusterCommand(statement));
-        add(new DemoCommands(run, steps));
+        add(new DemoCommands(run, steps, statement));
         simulation.inbox().onInput(CHANNEL, line -> perform((String) line));
     }
 

@@ -19,10 +19,13 @@ import java.util.regex.Pattern;
 
 /** {@code \demo}: nodes by their numbers, with the words of {@code cockroach demo}. */
 final class DemoCommands implements ConsoleCommand {
-    static final String HELP = "\\demo ls | ranges | add | drain N | shutdown N | restart N |"
-            + " decommission N    nodes";
+    static final String HELP =
+            "\\demo ls | ranges [CLUSTER] | add [CLUSTER] | drain N | shutdown N | restart N |"
+                    + " decommission N    nodes; N may be CLUSTER.N";
 
-    private static final Pattern NODE = Pattern.compile("([a-z]+)\\s+n?(\\d{1,3})");
+    private static final Pattern NODE =
+            Pattern.compile("([a-z]+)\\s+(?:([^\\s.]+)\\.)?n?(\\d{1,3})");
+    private static final Pattern OF_CLUSTER = Pattern.compile("(ranges|add)(?:\\s+(\\S+))?");
 
     /** Steps that are typed at one instant begin a microsecond apart. Our choice. */
     private static final long BEGINNING_NANOS = 1_000_000L;
@@ -38,7 +41,7 @@ final class DemoCommands implements ConsoleCommand {
     }
 
     private final LiveRun run;
-    private final SimCluster cluster;
+    private final Statement statement;
     private final StepReader steps;
 
     /** As the cluster begins; a machine that a founder has left later cannot join. */
@@ -47,11 +50,13 @@ final class DemoCommands implements ConsoleCommand {
     /** By machine, when a step was typed that may not have begun, as time is paused. */
     private final Map<String, Long> addedAtNanos = new TreeMap<>();
 
-    DemoCommands(LiveRun run, StepReader steps) {
+    DemoCommands(LiveRun run, StepReader steps, Statement statement) {
         this.run = run;
-        this.cluster = run.clusters().all().get(0);
+        this.statement = statement;
         this.steps = steps;
-        this.spares = cluster.machines().stream().filter(cluster::isSpare).toList();
+        this.spares = run.clusters().all().stream()
+                .flatMap(cluster -> cluster.machines().stream().filter(cluster::isSpare))
+                .toList();
     }
 
     @Override
@@ -62,20 +67,31 @@ final class DemoCommands implements ConsoleCommand {
     @Override
     public void perform(String rest, Answer answer) {
         Matcher node = NODE.matcher(rest);
+        Matcher ofCluster = OF_CLUSTER.matcher(rest);
         if (rest.equals("ls") || rest.isEmpty()) {
             answer.last(nodes());
-        } else if (rest.equals("ranges")) {
-            answer.last(ranges());
-        } else if (rest.equals("add")) {
-            add(answer);
+        } else if (ofCluster.matches() && ofCluster.group(1).equals("ranges")) {
+            statement
+                    .cluster(ofCluster.group(2), answer)
+                    .ifPresent(cluster -> answer.last(ranges(cluster)));
+        } else if (ofCluster.matches()) {
+            statement
+                    .cluster(ofCluster.group(2), answer)
+                    .ifPresent(cluster -> add(cluster, answer));
         } else if (node.matches() && VERBS.containsKey(node.group(1))) {
-            FaultCommand.begin(run, steps, VERBS.get(node.group(1)) + " n" + node.group(2), answer);
+            statement
+                    .cluster(node.group(2), answer)
+                    .ifPresent(cluster -> FaultCommand.begin(
+                            run,
+                            steps,
+                            VERBS.get(node.group(1)) + " " + cluster.fullName("n" + node.group(3)),
+                            answer));
         } else {
             answer.error(HELP);
         }
     }
 
-    private void add(Answer answer) {
+    private void add(SimCluster cluster, Answer answer) {
         long nowNanos = run.simulation().nowNanos();
         addedAtNanos.values().removeIf(at -> nowNanos - at > BEGINNING_NANOS);
         Optional<SimNode> spare = spares.stream()
@@ -93,20 +109,22 @@ final class DemoCommands implements ConsoleCommand {
     private String nodes() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("node", "place", "state", "version", "sessions", "leases", "replicas"));
-        for (NodeStatus node : cluster.status()) {
-            rows.add(List.of(
-                    node.name(),
-                    cluster.node(node.name()).config().zone(),
-                    node.state(),
-                    node.binary().toString(),
-                    String.valueOf(node.sessions()),
-                    String.valueOf(node.ranges().leases()),
-                    String.valueOf(node.ranges().replicas())));
+        for (SimCluster cluster : run.clusters().all()) {
+            for (NodeStatus node : cluster.status()) {
+                rows.add(List.of(
+                        node.name(),
+                        cluster.node(node.name()).config().zone(),
+                        node.state(),
+                        node.binary().toString(),
+                        String.valueOf(node.sessions()),
+                        String.valueOf(node.ranges().leases()),
+                        String.valueOf(node.ranges().replicas())));
+            }
         }
         return ResultTable.of(rows);
     }
 
-    private String ranges() {
+    private static String ranges(SimCluster cluster) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("range", "from", "leaseholder", "replicas"));
         for (RangeDescriptor range : cluster.ranges()) {

@@ -1,14 +1,19 @@
 package io.biplane.gateway.console;
 
+import io.biplane.testbed.cluster.SimCluster;
+
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** {@code \vc}: virtual clusters, by statements of the system virtual cluster. */
 final class VirtualClusterCommand implements ConsoleCommand {
-    static final String HELP = "\\vc ls | use NAME | start NAME | stop NAME    virtual clusters";
+    static final String HELP = "\\vc ls [CLUSTER] | use NAME | start NAME | stop NAME    virtual"
+            + " clusters; NAME may be CLUSTER.NAME";
+
+    private static final Pattern LIST = Pattern.compile("(?:ls(?:\\s+(\\S+))?)?");
 
     private static final Pattern NAMED =
-            Pattern.compile("(use|start|stop)\\s+([a-z0-9][a-z0-9-]*)");
+            Pattern.compile("(use|start|stop)\\s+(?:([^\\s.]+)\\.)?([a-z0-9][a-z0-9-]*)");
 
     private final Statement statement;
 
@@ -23,19 +28,30 @@ final class VirtualClusterCommand implements ConsoleCommand {
 
     @Override
     public void perform(String rest, Answer answer) {
+        Matcher list = LIST.matcher(rest);
         Matcher named = NAMED.matcher(rest);
-        if (rest.equals("ls") || rest.isEmpty()) {
-            statement.perform("system", "SHOW VIRTUAL CLUSTERS", answer);
-        } else if (!named.matches()) {
-            answer.error(HELP);
-        } else if (named.group(1).equals("use")) {
-            statement.use(named.group(2));
-            answer.last("statements typed here go to " + statement.virtualCluster());
+        if (list.matches()) {
+            statement
+                    .cluster(list.group(1), answer)
+                    .ifPresent(cluster ->
+                            statement.perform(cluster, "system", "SHOW VIRTUAL CLUSTERS", answer));
+        } else if (named.matches()) {
+            statement
+                    .cluster(named.group(2), answer)
+                    .ifPresent(cluster -> perform(named.group(1), cluster, named.group(3), answer));
         } else {
-            String change =
-                    named.group(1).equals("start") ? " START SERVICE SHARED" : " STOP SERVICE";
+            answer.error(HELP);
+        }
+    }
+
+    private void perform(String word, SimCluster cluster, String name, Answer answer) {
+        if (word.equals("use")) {
+            statement.use(cluster, name);
+            answer.last("statements typed here go to " + cluster.fullName(name));
+        } else {
+            String change = word.equals("start") ? " START SERVICE SHARED" : " STOP SERVICE";
             statement.perform(
-                    "system", "ALTER VIRTUAL CLUSTER \"" + named.group(2) + "\"" + change, answer);
+                    cluster, "system", "ALTER VIRTUAL CLUSTER \"" + name + "\"" + change, answer);
         }
     }
 }

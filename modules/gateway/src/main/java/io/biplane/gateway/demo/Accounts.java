@@ -1,7 +1,9 @@
 package io.biplane.gateway.demo;
 
+import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.recording.SessionPlan.Statement;
 import io.biplane.gateway.secret.Entropy;
+import io.biplane.scenario.model.ClusterSpec;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,19 +31,23 @@ final class Accounts {
     private Accounts() {}
 
     /** The statements that make them, without the password. */
-    static List<Statement> of(Optional<String> password, String home) {
+    static List<Statement> of(Optional<String> password, DemoScenario scenario) {
         List<Statement> statements = new ArrayList<>();
         if (password.isPresent()) {
             String verifier = Entropy.verifier(password.get()).toString();
-            for (String virtualCluster : new TreeSet<>(List.of("system", home))) {
-                add(
-                        statements,
-                        virtualCluster,
-                        "CREATE USER demo WITH PASSWORD '" + verifier + "'");
-                add(statements, virtualCluster, "GRANT admin TO demo");
-                add(statements, virtualCluster, PASSWORDS);
+            for (ClusterSpec cluster : scenario.clusters()) {
+                String prefix = scenario.prefixOf(cluster);
+                for (String name : new TreeSet<>(List.of("system", SessionPlan.homeOf(cluster)))) {
+                    String virtualCluster = prefix + name;
+                    add(
+                            statements,
+                            virtualCluster,
+                            "CREATE USER demo WITH PASSWORD '" + verifier + "'");
+                    add(statements, virtualCluster, "GRANT admin TO demo");
+                    add(statements, virtualCluster, PASSWORDS);
+                }
+                add(statements, prefix + "system", PASSWORDS_EVERYWHERE);
             }
-            add(statements, "system", PASSWORDS_EVERYWHERE);
         }
         return statements;
     }

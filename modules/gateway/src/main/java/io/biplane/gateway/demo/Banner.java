@@ -4,77 +4,114 @@ import io.biplane.gateway.live.Endpoints;
 import io.biplane.gateway.live.Ports;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.runner.live.DemoRequest;
-import io.biplane.runner.live.DemoRequest.Layout;
+import io.biplane.scenario.model.ClusterSpec;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** What a demo says when clients may connect. */
 final class Banner {
     private final DemoRequest request;
-    private final SessionPlan plan;
-    private final Endpoints endpoints;
+    private final DemoScenario scenario;
+    private final List<Endpoints> endpoints;
     private final Optional<Path> certificate;
-    private final Ports ports;
     private final Urls urls;
 
-    /** @param certificate file that clients check the server by; empty without encryption */
-    Banner(DemoRequest request, SessionPlan plan, Endpoints endpoints, Optional<Path> certificate) {
+    /**
+     * @param endpoints of each of the scenario's clusters
+     * @param certificate file that clients check the server by; empty without encryption
+     */
+    Banner(
+            DemoRequest request,
+            DemoScenario scenario,
+            List<Endpoints> endpoints,
+            Optional<Path> certificate) {
         this.endpoints = endpoints;
         this.certificate = certificate;
         this.request = request;
-        this.plan = plan;
-        this.ports = endpoints.ports();
+        this.scenario = scenario;
         this.urls = new Urls(request.access());
     }
 
     /** Where a client that does not care for a node goes. */
     String url() {
-        return urls.balanced(ports, plan.home());
+        return urls.balanced(endpoints.get(0).ports(), scenario.home());
     }
 
     String text() {
-        int nodes = request.cluster().nodes();
-        StringBuilder text = new StringBuilder("#\n"
-                + "# Welcome to the Biplane demo: a simulated cluster of " + nodes
-                + (nodes == 1 ? " node" : " nodes")
+        ClusterSpec first = scenario.clusters().get(0);
+        boolean isAlone = endpoints.size() == 1;
+        int nodes = first.founders().size();
+        StringBuilder text = new StringBuilder("#\n# Welcome to the Biplane demo: "
+                + (isAlone
+                        ? "a simulated cluster of " + nodes + (nodes == 1 ? " node" : " nodes")
+                        : "two simulated clusters")
                 + ". It is not a CockroachDB product.\n# Nothing is saved unless you record the"
                 + " session (\\record FILE). Time runs at x1 (\\time pause, \\time x10).\n");
-        if (ports.first() != request.access().sqlPort()) {
-            text.append("# Port " + request.access().sqlPort()
-                    + " or one after it is in use: SQL ports begin at " + ports.first() + ".\n");
-        }
-        text.append("#\n");
-        endpoints
-                .web()
-                .ifPresent(
-                        web -> text.append("# Console: " + urls.console(web.firstPort()) + "\n"));
         certificate.ifPresent(file -> text.append(
                 "# Certificate: " + file + " (sslmode=verify-full&sslrootcert=FILE checks it)\n"));
-        if (!plan.home().equals("system")) {
-            text.append("# Virtual cluster \"" + plan.home() + "\":\n");
-            add(text, plan.home());
+        for (int i = 0; i < endpoints.size(); i++) {
+            addCluster(text, i);
         }
-        text.append("# System virtual cluster:\n");
-        add(text, "system");
-        text.append("#\n# \\demo ls shows the nodes, \\fault kill n2 kills one, \\? lists all"
-                + " commands, \\q quits.\n#\n");
-        return text.toString();
+        if (request.cluster().standby().isPresent()) {
+            addStream(text);
+        }
+        text.append("#\n# \\demo ls shows the nodes, \\fault kill " + scenario.prefixOf(first)
+                + "n2 kills one, \\? lists all commands, \\q quits.\n");
+        if (!isAlone) {
+            text.append("# \\fault kill " + first.name()
+                    + ".all_nodes kills a cluster. SQL typed here goes to " + first.name() + "."
+                    + scenario.home() + "; \\vc use "
+                    + scenario.clusters().get(1).name() + ".system switches.\n");
+        }
+        return text.append("#\n").toString();
     }
 
-    private void add(StringBuilder text, String virtualCluster) {
+    private void addCluster(StringBuilder text, int index) {
+        ClusterSpec cluster = scenario.clusters().get(index);
+        Endpoints own = endpoints.get(index);
+        text.append("#\n");
+        if (endpoints.size() > 1) {
+            text.append("# Cluster " + cluster.name() + " (release " + cluster.version() + ")\n");
+        }
+        int wanted = request.access().ports().get(index).sql();
+        if (own.ports().first() != wanted) {
+            text.append("# Port " + wanted + " or one after it is in use: SQL ports begin at "
+                    + own.ports().first() + ".\n");
+        }
+        own.web()
+                .ifPresent(
+                        web -> text.append("# Console: " + urls.console(web.firstPort()) + "\n"));
+        String home = SessionPlan.homeOf(cluster);
+        int shown = Math.min(cluster.founders().size(), 3);
+        if (!home.equals("system")) {
+            text.append("# Virtual cluster \"" + home + "\":\n");
+            addUrls(text, own, home, shown);
+        }
+        text.append("# System virtual cluster:\n");
+        addUrls(text, own, "system", cluster.virtualized() ? 1 : shown);
+    }
+
+    private void addUrls(StringBuilder text, Endpoints own, String virtualCluster, int nodeCount) {
+        Ports ports = own.ports();
         text.append("#   (lb)  psql \"" + urls.balanced(ports, virtualCluster) + "\"\n");
-        endpoints
-                .sockets()
+        own.sockets()
                 .ifPresent(folder -> text.append("#   (unix) psql \""
                         + urls.local(folder, ports.balanced(), virtualCluster) + "\"\n"));
-        int shown = request.cluster().layout() == Layout.NONE || !virtualCluster.equals("system")
-                ? Math.min(request.cluster().nodes(), 3)
-                : 1;
-        for (int i = 1; i <= shown; i++) {
+        for (int i = 1; i <= nodeCount; i++) {
             String node = "n" + i;
             text.append("#   (" + node + ")  psql \"" + urls.of(ports.of(node), virtualCluster)
                     + "\"\n");
         }
+    }
+
+    private void addStream(StringBuilder text) {
+        String source = scenario.home();
+        text.append("#\n# To start a stream, run this in both system virtual clusters:\n"
+                + "#   SET CLUSTER SETTING kv.rangefeed.enabled = true;\n"
+                + "# and then this in the standby's:\n#   CREATE VIRTUAL CLUSTER "
+                + (source.equals("system") ? "main" : source) + " FROM REPLICATION OF " + source
+                + " ON '" + urls.source(endpoints.get(0).ports()) + "';\n");
     }
 }

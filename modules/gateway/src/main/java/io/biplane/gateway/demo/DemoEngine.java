@@ -26,7 +26,10 @@ import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -60,7 +63,7 @@ public final class DemoEngine implements LiveEngine {
                 scenario.text(),
                 request.cluster().seed(),
                 scenario.home(),
-                Accounts.of(request.access().password(), scenario.home()),
+                Accounts.of(request.access().password(), scenario),
                 request.access().files().externalIo().map(DemoEngine::externalIoDir));
         try (OwnFolder own = new OwnFolder()) {
             Path recording = request.recording().orElse(own.path().resolve("session"));
@@ -70,11 +73,15 @@ public final class DemoEngine implements LiveEngine {
                             .files()
                             .certificates()
                             .orElse(own.path().resolve("certs")));
-            Endpoints endpoints = endpoints(request, scenario.nodes(), certificate);
+            List<Endpoints> endpoints = endpoints(request, scenario, certificate);
             return serve(
                     request,
                     new Served(
-                            plan, endpoints, recording, certificate.map(ServerCertificate::fileIn)),
+                            plan,
+                            scenario,
+                            endpoints,
+                            recording,
+                            certificate.map(ServerCertificate::fileIn)),
                     terminal);
         } catch (IOException failure) {
             throw new CannotServe(failure.getMessage());
@@ -130,7 +137,8 @@ public final class DemoEngine implements LiveEngine {
         }
     }
 
-    private static Endpoints endpoints(DemoRequest request, int nodes, Optional<Path> certificates)
+    private static List<Endpoints> endpoints(
+            DemoRequest request, DemoScenario scenario, Optional<Path> certificates)
             throws IOException {
         DemoRequest.Access access = request.access();
         InetAddress host = InetAddress.getByName(access.host());
@@ -142,17 +150,24 @@ public final class DemoEngine implements LiveEngine {
                     "--listen-host " + access.host()
                             + " is no address of this machine; leave it out to serve on this machine alone");
         }
-        Ports ports = Ports.free(host, access.sqlPort(), nodes);
         Optional<FutureTask<ServerCertificate>> made =
                 certificates.map(folder -> ServerCertificate.prepare(folder, host));
         boolean isServing = request.statements().isEmpty();
-        Optional<Endpoints.Web> web = isServing
-                ? Optional.of(new Endpoints.Web(
-                        Ports.freeBlock(host, access.httpPort(), nodes),
-                        access.password().isPresent()))
-                : Optional.empty();
-        return new Endpoints(
-                ports, () -> made.map(DemoEngine::await), access.files().sockets(), web);
+        BitSet reserved = new BitSet();
+        List<Endpoints> endpoints = new ArrayList<>();
+        for (int i = 0; i < scenario.clusters().size(); i++) {
+            int nodes = scenario.clusters().get(i).nodes().size();
+            DemoRequest.FirstPorts wanted = access.ports().get(i);
+            Ports ports = Ports.free(host, wanted.sql(), nodes, reserved);
+            Optional<Endpoints.Web> web = isServing
+                    ? Optional.of(new Endpoints.Web(
+                            Ports.freeBlock(host, wanted.http(), nodes, reserved),
+                            access.password().isPresent()))
+                    : Optional.empty();
+            endpoints.add(new Endpoints(
+                    ports, () -> made.map(DemoEngine::await), access.files().sockets(), web));
+        }
+        return endpoints;
     }
 
     private static SSLContext await(FutureTask<ServerCertificate> certificate) {
@@ -172,7 +187,11 @@ public final class DemoEngine implements LiveEngine {
      * @param certificate file that clients check the server by; empty without encryption
      */
     private record Served(
-            SessionPlan plan, Endpoints endpoints, Path recording, Optional<Path> certificate) {}
+            SessionPlan plan,
+            DemoScenario scenario,
+            List<Endpoints> endpoints,
+            Path recording,
+            Optional<Path> certificate) {}
 
     private static boolean serve(DemoRequest request, Served served, Terminal terminal)
             throws IOException {
@@ -180,8 +199,8 @@ public final class DemoEngine implements LiveEngine {
         boolean hasSucceeded = true;
         try (LiveSession session =
                 new LiveSession(served.plan(), served.endpoints(), served.recording(), prompt)) {
-            Banner banner =
-                    new Banner(request, served.plan(), served.endpoints(), served.certificate());
+            Banner banner = new Banner(
+                    request, served.scenario(), served.endpoints(), served.certificate());
             if (request.access().files().url().isPresent()) {
                 Files.writeString(request.access().files().url().get(), banner.url() + "\n");
             }

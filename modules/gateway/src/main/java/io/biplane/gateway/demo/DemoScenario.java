@@ -1,17 +1,22 @@
 package io.biplane.gateway.demo;
 
+import io.biplane.base.id.ClusterVersion;
+import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.runner.live.DemoRequest.Cluster;
 import io.biplane.runner.live.DemoRequest.Layout;
 import io.biplane.runner.live.LiveEngine.CannotServe;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,10 +24,9 @@ import java.util.regex.Pattern;
  * The scenario whose world a demo is: its flags in the scenario language, or the user's own file.
  *
  * @param text in full, for the seed
- * @param home virtual cluster that clients without a wish come to
- * @param nodes machines there are, spare ones too
+ * @param clusters one, or a primary and its standby
  */
-record DemoScenario(String text, String home, int nodes, boolean isSecure) {
+record DemoScenario(String text, List<ClusterSpec> clusters) {
     private static final Pattern LOCALITY =
             Pattern.compile("(?:region|cloud)=([a-z0-9-]+)(?:,(?:az|zone)=([a-z0-9-]+))?");
 
@@ -45,15 +49,11 @@ record DemoScenario(String text, String home, int nodes, boolean isSecure) {
                             generated(cluster, isSecure),
                             Overrides.NONE.withSeed(cluster.seed()));
             Scenario scenario = file.scenarios(cluster.seed()).get(0);
-            if (scenario.clusters().size() > 1) {
-                throw new CannotServe("the scenario has several clusters; a demo serves one");
+            if (scenario.clusters().size() > 2) {
+                throw new CannotServe("the scenario has " + scenario.clusters().size()
+                        + " clusters; a demo serves one or two");
             }
-            ClusterSpec spec = scenario.clusters().get(0);
-            String home = !spec.virtualized() || spec.virtualClusters().isEmpty()
-                    ? "system"
-                    : spec.virtualClusters().get(0).name();
-            return new DemoScenario(
-                    file.expanded(cluster.seed()), home, spec.nodes().size(), spec.secure());
+            return new DemoScenario(file.expanded(cluster.seed()), scenario.clusters());
         } catch (InvalidScenario invalid) {
             throw new CannotServe(invalid.getMessage());
         } catch (IOException unreadable) {
@@ -65,11 +65,47 @@ record DemoScenario(String text, String home, int nodes, boolean isSecure) {
         }
     }
 
+    /** The default virtual cluster of the first cluster. */
+    String home() {
+        return SessionPlan.homeOf(clusters.get(0));
+    }
+
+    /**
+     * What precedes the names of a cluster's nodes and virtual clusters: nothing if it is alone.
+     */
+    String prefixOf(ClusterSpec cluster) {
+        return clusters.size() == 1 ? "" : cluster.name() + ".";
+    }
+
     private static String generated(Cluster cluster, boolean isSecure) {
+        StringBuilder text = new StringBuilder("scenario: a cluster to connect to\nclusters:\n");
+        Optional<ClusterVersion> release =
+                cluster.release().map(typed -> release("--release", typed));
+        text.append(cluster.standby().isPresent() ? "  primary:\n" : "  demo:\n")
+                .append(keys(cluster, cluster.layout(), release, isSecure));
+        cluster.standby()
+                .ifPresent(standby -> text.append("  standby:\n")
+                        .append(keys(
+                                cluster,
+                                Layout.EMPTY,
+                                standby.release()
+                                        .map(typed -> release("--standby-release", typed))
+                                        .or(() -> release),
+                                isSecure)));
+        if (cluster.hasLoad()) {
+            text.append("load:\n  kv: { virtual_cluster: ")
+                    .append(cluster.standby().isPresent() ? "primary." : "")
+                    .append(virtualCluster(cluster.layout()))
+                    .append(", workload: kv, clients: 8, rate: 100/s }\n");
+            text.append("horizon: " + LOAD_LASTS + "\n");
+        }
+        return text.toString();
+    }
+
+    /** The keys of one cluster. */
+    private static String keys(
+            Cluster cluster, Layout layout, Optional<ClusterVersion> release, boolean isSecure) {
         StringBuilder text = new StringBuilder("""
-                scenario: a cluster to connect to
-                clusters:
-                  demo:
                     nodes: %d
                     spare_nodes: %d
                     storage: heap
@@ -81,7 +117,8 @@ record DemoScenario(String text, String home, int nodes, boolean isSecure) {
                         SPARE_NODES,
                         cluster.nodes() < REPLICAS ? 1 : REPLICAS,
                         isSecure,
-                        cluster.layout() != Layout.NONE));
+                        layout != Layout.NONE));
+        release.ifPresent(version -> text.append("    version: \"" + version + "\"\n"));
         if (cluster.isGlobal()) {
             text.append("    regions: [us-east1, us-west1, europe-west1]\n");
         }
@@ -92,19 +129,30 @@ record DemoScenario(String text, String home, int nodes, boolean isSecure) {
                 text.append(locality(cluster.localities().get(i))).append('\n');
             }
         }
-        String name = cluster.layout() == Layout.MAIN ? "main" : "demoapp";
-        if (cluster.layout() == Layout.EMPTY) {
-            text.append("    virtual_clusters: {}\n");
-        } else {
-            text.append("    virtual_clusters: { ").append(name).append(": { ranges: 1 } }\n");
-        }
-        if (cluster.hasLoad()) {
-            text.append("load:\n  kv: { virtual_cluster: ")
-                    .append(cluster.layout() == Layout.EMPTY ? "system" : name)
-                    .append(", workload: kv, clients: 8, rate: 100/s }\n");
-            text.append("horizon: " + LOAD_LASTS + "\n");
-        }
+        text.append(
+                layout == Layout.EMPTY
+                        ? "    virtual_clusters: {}\n"
+                        : "    virtual_clusters: { " + virtualCluster(layout)
+                                + ": { ranges: 1 } }\n");
         return text.toString();
+    }
+
+    private static String virtualCluster(Layout layout) {
+        return switch (layout) {
+            case MAIN -> "main";
+            case EMPTY -> "system";
+            case DEMOAPP, NONE -> "demoapp";
+        };
+    }
+
+    private static ClusterVersion release(String flag, String typed) {
+        return Names.RELEASES.stream()
+                .filter(typed::equals)
+                .map(ClusterVersion::parse)
+                .findFirst()
+                .orElseThrow(() -> new CannotServe(
+                        flag + " " + typed + " is not a simulated release; choose one of "
+                                + String.join(", ", Names.RELEASES)));
     }
 
     private static String locality(String written) {

@@ -1,6 +1,7 @@
 package io.biplane.gateway.demo;
 
 import io.biplane.checker.history.Visible;
+import io.biplane.gateway.border.Border;
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.console.ConsoleOutput;
@@ -37,7 +38,8 @@ final class Transcript {
 
     private void input(RecordedInput input) {
         if (input.payload() instanceof BorderInput.Connected connected) {
-            String port = connected.node().isEmpty() ? "load balancer" : connected.node();
+            String port =
+                    connected.node() + (Border.isBalancer(connected.node()) ? "load balancer" : "");
             line("connection " + connected.connection() + " to " + port);
         } else if (input.payload() instanceof BorderInput.HungUp hungUp) {
             line("connection " + hungUp.connection() + " closed by the client");

@@ -17,12 +17,23 @@ final class Urls {
 
     /** For psql and every driver that takes a {@code postgresql://} URL. */
     String of(int port, String virtualCluster) {
-        String user = access.password()
-                .map(password -> "demo:" + URLEncoder.encode(password, StandardCharsets.UTF_8))
-                .orElse("root");
-        return "postgresql://" + user + "@" + access.host() + ":" + port
+        return "postgresql://" + user() + "@" + access.host() + ":" + port
                 + "/defaultdb?options=-ccluster%3D" + virtualCluster
                 + (access.password().isPresent() ? "" : "&sslmode=disable");
+    }
+
+    /** The URI of a cluster for replication, which is loopback whatever the demo listens on. */
+    String source(Ports ports) {
+        return "postgresql://" + user() + "@127.0.0.1:" + ports.balanced()
+                + "?options=-ccluster%3Dsystem";
+    }
+
+    /** In a URL's user information a plus sign is no space. */
+    private String user() {
+        return access.password()
+                .map(password -> "demo:"
+                        + URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20"))
+                .orElse("root");
     }
 
     /** Over a unix socket, as {@code root}. */

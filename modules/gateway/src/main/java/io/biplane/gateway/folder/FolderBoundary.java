@@ -10,6 +10,7 @@ import io.biplane.sqlserver.files.FileRequest;
 import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -45,10 +46,12 @@ public final class FolderBoundary {
         }
     }
 
-    /** Replaces the folders on the simulated disks of a cluster that has not booted yet. */
-    public FolderBoundary(SimCluster cluster) {
-        this.simulation = cluster.simulation();
-        cluster.externalIoFolders(services -> (request, done) -> send(services, request, done));
+    /** Replaces the folders on the simulated disks of clusters that have not booted yet. */
+    public FolderBoundary(List<SimCluster> clusters) {
+        this.simulation = clusters.get(0).simulation();
+        for (SimCluster cluster : clusters) {
+            cluster.externalIoFolders(services -> (request, done) -> send(services, request, done));
+        }
         simulation.inbox().onInput(CHANNEL, payload -> {
             Input input = (Input) payload;
             Objects.requireNonNull(waiting.remove(input.id())).accept(input.reply());

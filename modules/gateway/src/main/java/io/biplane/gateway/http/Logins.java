@@ -22,8 +22,6 @@ import java.util.TreeMap;
  * <p>Source: docs/reference/virtual-clusters.md §8.
  */
 final class Logins {
-    static final String COOKIE = "session";
-
     /** Logins that are kept; the oldest goes. Our choice: more than there are people at a demo. */
     private static final int KEPT = 1_000;
 

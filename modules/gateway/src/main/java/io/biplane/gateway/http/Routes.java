@@ -122,7 +122,7 @@ final class Routes implements HttpHandler {
         } else if (path.equals("/demologin")) {
             logIn(request, reply);
         } else if (path.equals("/logout")) {
-            source.logins().logOut(request.cookie(Logins.COOKIE));
+            source.logins().logOut(request.cookie(source.cookie()));
             reply.redirect(LOGIN);
         } else if (path.equals(LOGIN)) {
             form(200, reply);
@@ -163,7 +163,7 @@ final class Routes implements HttpHandler {
         }
         reply.header(
                 "Set-Cookie",
-                Logins.COOKIE + "=" + cookie.get() + "; HttpOnly; SameSite=Strict; Path=/");
+                source.cookie() + "=" + cookie.get() + "; HttpOnly; SameSite=Strict; Path=/");
         boolean isOperator = source.logins()
                 .visitor(cookie.get(), status)
                 .filter(Visitor::isOperator)
@@ -174,7 +174,7 @@ final class Routes implements HttpHandler {
     // ------------------------------------------------------------------ for those who logged in
 
     private Optional<Visitor> visitor(Request request) {
-        return source.logins().visitor(request.cookie(Logins.COOKIE), source.status());
+        return source.logins().visitor(request.cookie(source.cookie()), source.status());
     }
 
     private void guarded(Request request, Reply reply) throws IOException, InterruptedException {
@@ -196,7 +196,7 @@ final class Routes implements HttpHandler {
     private void show(Request request, Reply reply, Choice.Shown shown)
             throws IOException, InterruptedException {
         if (shown.isAnother()) {
-            reply.forget(Logins.COOKIE);
+            reply.forget(source.cookie());
             reply.forget(Choice.COOKIE);
         }
         String path = request.path();

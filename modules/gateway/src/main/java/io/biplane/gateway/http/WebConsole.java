@@ -57,17 +57,24 @@ public final class WebConsole implements AutoCloseable {
     /** What all ports answer from. */
     static final class Source {
         private final Logins logins;
+        private final String cookie;
         private final EventFeed feed = new EventFeed();
         private final ToLongFunction<String> typist;
         private volatile ClusterStatus status = ClusterStatus.NONE;
 
-        private Source(Logins logins, ToLongFunction<String> typist) {
+        private Source(Logins logins, String cookie, ToLongFunction<String> typist) {
             this.logins = logins;
+            this.cookie = cookie;
             this.typist = typist;
         }
 
         Logins logins() {
             return logins;
+        }
+
+        /** Name of the login cookie. */
+        String cookie() {
+            return cookie;
         }
 
         EventFeed feed() {
@@ -90,6 +97,7 @@ public final class WebConsole implements AutoCloseable {
      * @param firstPort of {@code n1}
      * @param sqlPort where a node speaks PostgreSQL
      * @param isSecure whether anybody has to log in
+     * @param cookie name of the login cookie
      * @param typist takes lines for the session's console and gives their numbers; any thread
      */
     public WebConsole(
@@ -97,12 +105,13 @@ public final class WebConsole implements AutoCloseable {
             int firstPort,
             ToIntFunction<String> sqlPort,
             boolean isSecure,
+            String cookie,
             ToLongFunction<String> typist) {
         System.setProperty(REQUEST_LIMIT, System.getProperty(REQUEST_LIMIT, REQUEST_LIMIT_SECONDS));
         this.host = host;
         this.firstPort = firstPort;
         this.sqlPort = sqlPort;
-        this.source = new Source(new Logins(isSecure), typist);
+        this.source = new Source(new Logins(isSecure), cookie, typist);
     }
 
     private static Thread daemon(Runnable body) {
@@ -177,9 +186,9 @@ public final class WebConsole implements AutoCloseable {
 
     // ------------------------------------------------------------------ real threads
 
-    /** Port of a node; machines are called {@code n1} and up. */
+    /** Port of a node; machines are called {@code n1} or {@code standby.n1} and up. */
     public int port(String node) {
-        return firstPort + Integer.parseInt(node.substring(1)) - 1;
+        return firstPort + Integer.parseInt(node.substring(node.lastIndexOf('n') + 1)) - 1;
     }
 
     private void open(String node) {

@@ -1,5 +1,7 @@
 package io.biplane.gateway.live;
 
+import io.biplane.gateway.border.Border;
+
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -12,7 +14,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * How clients get to a session's cluster.
+ * How clients get to one of a session's clusters.
  *
  * @param encryption TLS for those who ask for it; asked once the cluster is up, may wait
  * @param sockets folder of a unix socket for each port; none without one
@@ -36,9 +38,9 @@ public record Endpoints(
         return new Endpoints(ports, Optional::empty, Optional.empty(), Optional.empty());
     }
 
-    /** Where a node answers, or with an empty name the load balancer. */
+    /** Where a node answers, or the load balancer; see {@link Border#balancerOf}. */
     List<SocketAddress> addresses(String node) {
-        int port = node.isEmpty() ? ports.balanced() : ports.of(node);
+        int port = Border.isBalancer(node) ? ports.balanced() : ports.of(node);
         List<SocketAddress> addresses = new ArrayList<>();
         addresses.add(new InetSocketAddress(ports.host(), port));
         sockets.map(folder -> UnixDomainSocketAddress.of(socketFile(folder, port)))

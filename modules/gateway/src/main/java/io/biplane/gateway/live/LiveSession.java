@@ -21,13 +21,14 @@ import io.biplane.testbed.cluster.SimNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A simulated cluster that real clients talk to: virtual time on a thread of its own, in step with
+ * Simulated clusters that real clients talk to: virtual time on a thread of its own, in step with
  * the clock, and sockets on another. Its methods may be called on any thread.
  */
 public final class LiveSession implements AutoCloseable {
@@ -36,7 +37,9 @@ public final class LiveSession implements AutoCloseable {
     /** Between two looks at the cluster for pages. Our choice: what an eye takes for at once. */
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Endpoints endpoints;
+    /** Of each cluster, in the scenario's order. */
+    private final List<Endpoints> endpoints;
+
     private final Listener listener;
     private final WallClock clock = WallClock.system();
     private final Exchanges exchanges = new Exchanges();
@@ -49,7 +52,9 @@ public final class LiveSession implements AutoCloseable {
     /** Carries out the pending requests for the real external I/O folder. */
     private final Optional<Runnable> serveFiles;
 
-    private final Optional<WebConsole> web;
+    /** Of each cluster, or none. */
+    private final List<WebConsole> web = new ArrayList<>();
+
     /** When what is due next. */
     private final Due due = new Due();
 
@@ -74,24 +79,35 @@ public final class LiveSession implements AutoCloseable {
         void failed(Throwable failure);
     }
 
+    /** A session with one cluster. */
+    public LiveSession(SessionPlan plan, Endpoints endpoints, Path recording, Listener listener) {
+        this(plan, List.of(endpoints), recording, listener);
+    }
+
     /**
-     * Boots the cluster, opens its ports and lets time run.
+     * Boots the clusters, opens their ports and lets time run.
      *
+     * @param endpoints of each cluster; all have the same encryption, and all or none have HTTP
      * @param recording where the session is kept
      */
-    public LiveSession(SessionPlan plan, Endpoints endpoints, Path recording, Listener listener) {
-        this.endpoints = endpoints;
+    public LiveSession(
+            SessionPlan plan, List<Endpoints> endpoints, Path recording, Listener listener) {
+        this.endpoints = List.copyOf(endpoints);
         this.listener = listener;
-        this.web = endpoints
-                .web()
-                .map(own -> new WebConsole(
-                        endpoints.ports().host(),
-                        own.firstPort(),
-                        endpoints.ports()::of,
-                        own.isSecure(),
-                        this::type));
+        for (Endpoints cluster : endpoints) {
+            // A browser sends a cookie to all ports of a host.
+            String cookie = web.isEmpty() ? "session" : "standby_session";
+            cluster.web()
+                    .ifPresent(own -> web.add(new WebConsole(
+                            cluster.ports().host(),
+                            own.firstPort(),
+                            cluster.ports()::of,
+                            own.isSecure(),
+                            cookie,
+                            this::type)));
+        }
         PacerTempo[] made = new PacerTempo[1];
-        this.world = new SessionWorld(plan, cluster -> made[0] = tempo(cluster, plan.home()));
+        this.world = new SessionWorld(plan, homes -> made[0] = tempo(homes));
         this.tempo = made[0];
         this.serveFiles = world.folder()
                 .map(boundary -> boundary.serveFrom(
@@ -100,12 +116,12 @@ public final class LiveSession implements AutoCloseable {
         Simulation simulation = world.simulation();
         this.sockets = new SocketServer(
                 input -> simulation.inbox().submit(Border.CHANNEL, input),
-                endpoints.encryption().get());
+                endpoints.get(0).encryption().get());
         simulation.inbox().recordTo(this::letIn);
         world.border().onOutput(this::leaves);
         world.console().onOutput(output -> {
             listener.console(output);
-            web.ifPresent(console -> console.console(output));
+            web.forEach(console -> console.console(output));
         });
         open();
         recorder.mark(Mark.of(simulation));
@@ -114,42 +130,55 @@ public final class LiveSession implements AutoCloseable {
         thread.start();
     }
 
-    private PacerTempo tempo(SimCluster cluster, String home) {
-        Simulation simulation = cluster.simulation();
-        web.ifPresent(console -> console.watch(cluster, home));
+    private PacerTempo tempo(Map<SimCluster, String> homes) {
+        List<SimCluster> clusters = List.copyOf(homes.keySet());
+        Simulation simulation = clusters.get(0).simulation();
+        for (int i = 0; i < web.size(); i++) {
+            web.get(i).watch(clusters.get(i), homes.get(clusters.get(i)));
+        }
         return new PacerTempo(
                 simulation, clock, () -> exchanges.isAnyDue(simulation.nowNanos()), () -> {
                     serveFiles.ifPresent(Runnable::run);
                     markIfDue();
-                    web.ifPresent(this::lookIfDue);
+                    lookIfDue();
                 });
     }
 
     private void open() {
         List<CompletableFuture<Void>> opened = new ArrayList<>();
-        opened.addAll(listen(""));
-        for (SimNode node : world.cluster().nodes()) {
+        for (SimCluster cluster : world.clusters().all()) {
+            opened.addAll(listen(Border.balancerOf(cluster)));
+        }
+        for (SimNode node : world.clusters().nodes()) {
             opened.addAll(listen(node.name()));
-            web.ifPresent(console -> console.onProcess(node.name(), true));
+            onProcess(node.name(), true);
         }
         opened.forEach(CompletableFuture::join);
-        web.ifPresent(console -> {
-            lookIfDue(console);
-            console.awaitPorts();
-        });
+        lookIfDue();
+        web.forEach(WebConsole::awaitPorts);
         world.border().onProcess((node, isUp) -> {
-            web.ifPresent(console -> console.onProcess(node, isUp));
+            onProcess(node, isUp);
             if (isUp) {
                 listen(node);
             } else {
-                endpoints.addresses(node).forEach(sockets::refuse);
+                endpoints.get(clusterIndex(node)).addresses(node).forEach(sockets::refuse);
             }
         });
     }
 
+    private void onProcess(String node, boolean isUp) {
+        if (!web.isEmpty()) {
+            web.get(clusterIndex(node)).onProcess(node, isUp);
+        }
+    }
+
+    private int clusterIndex(String node) {
+        return world.clusters().all().indexOf(world.clusters().of(node));
+    }
+
     /** Done when clients may connect, or somebody was told why not. */
     private List<CompletableFuture<Void>> listen(String node) {
-        return endpoints.addresses(node).stream()
+        return endpoints.get(clusterIndex(node)).addresses(node).stream()
                 .map(address -> sockets.listen(address, node).exceptionally(taken -> {
                     listener.trouble(
                             "nobody can connect at " + address + ": " + taken.getMessage());
@@ -177,10 +206,10 @@ public final class LiveSession implements AutoCloseable {
         }
     }
 
-    private void lookIfDue(WebConsole console) {
+    private void lookIfDue() {
         if (clock.nanoTime() >= due.lookAtNanos) {
             due.lookAtNanos = clock.nanoTime() + LOOK_NANOS;
-            console.look(world.zeroNanos(), tempo.isPaused());
+            web.forEach(console -> console.look(world.zeroNanos(), tempo.isPaused()));
         }
     }
 
@@ -228,6 +257,6 @@ public final class LiveSession implements AutoCloseable {
         recorder.mark(Mark.of(world.simulation()));
         recorder.close();
         world.close();
-        web.ifPresent(WebConsole::close);
+        web.forEach(WebConsole::close);
     }
 }

@@ -3,6 +3,7 @@ package io.biplane.gateway.live;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.BitSet;
 
 /**
  * The TCP ports of a session: one for each node, and before them the load balancer's.
@@ -16,9 +17,9 @@ public record Ports(InetAddress host, int first) {
 
     private static final int LAST = 65_535;
 
-    /** The node's port; machines are called {@code n1} and up. */
+    /** The node's port; machines are called {@code n1} or {@code standby.n1} and up. */
     public int of(String node) {
-        return first + Integer.parseInt(node.substring(1)) - 1;
+        return first + Integer.parseInt(node.substring(node.lastIndexOf('n') + 1)) - 1;
     }
 
     /** The load balancer's. */
@@ -33,7 +34,13 @@ public record Ports(InetAddress host, int first) {
      * @throws IOException when there is none
      */
     public static Ports free(InetAddress host, int wantedFirst, int nodes) throws IOException {
-        return new Ports(host, freeBlock(host, wantedFirst - 1, nodes + 1) + 1);
+        return free(host, wantedFirst, nodes, new BitSet());
+    }
+
+    /** The same outside the ports in {@code reserved}, to which the block is added. */
+    public static Ports free(InetAddress host, int wantedFirst, int nodes, BitSet reserved)
+            throws IOException {
+        return new Ports(host, freeBlock(host, wantedFirst - 1, nodes + 1, reserved) + 1);
     }
 
     /**
@@ -42,17 +49,24 @@ public record Ports(InetAddress host, int first) {
      * @throws IOException when there is none
      */
     public static int freeBlock(InetAddress host, int wanted, int count) throws IOException {
+        return freeBlock(host, wanted, count, new BitSet());
+    }
+
+    /** The same outside the ports in {@code reserved}, to which the block is added. */
+    public static int freeBlock(InetAddress host, int wanted, int count, BitSet reserved)
+            throws IOException {
         int begin = wanted;
         int port = begin;
         while (port < begin + count) {
             if (port > LAST) {
                 throw new IOException("no " + count + " free ports from " + wanted);
             }
-            if (!isFree(host, port)) {
+            if (reserved.get(port) || !isFree(host, port)) {
                 begin = port + 1;
             }
             port++;
         }
+        reserved.set(begin, begin + count);
         return begin;
     }
 

@@ -16,9 +16,12 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.result.FaultWindow;
 
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,25 +40,34 @@ final class SessionWorld implements AutoCloseable {
     /**
      * Boots everything; drives the simulation to the session's zero.
      *
-     * @param tempo made once there is a cluster, before it is booted
+     * @param tempo made of the clusters and their default virtual clusters, before they are booted
      * @throws IllegalArgumentException when the plan's scenario has mistakes
      */
-    SessionWorld(SessionPlan plan, Function<SimCluster, Tempo> tempo) {
+    SessionWorld(SessionPlan plan, Function<Map<SimCluster, String>, Tempo> tempo) {
         Scenario scenario = scenario(plan);
         this.run = new LiveRun(scenario, news);
-        SimCluster cluster = run.clusters().all().get(0);
+        SimClusters clusters = run.clusters();
         LinkSpec link = LinkSpec.of(scenario.environment().network().clients());
-        this.border = new Border(cluster, link, plan.home());
-        this.folder = plan.externalIoDir().map(any -> new FolderBoundary(cluster));
+        Map<SimCluster, String> homes = new LinkedHashMap<>();
+        for (int i = 0; i < clusters.all().size(); i++) {
+            homes.put(
+                    clusters.all().get(i),
+                    i == 0
+                            ? plan.home()
+                            : SessionPlan.homeOf(scenario.clusters().get(i)));
+        }
+        this.border = new Border(clusters, link, homes::get);
+        this.folder = plan.externalIoDir().map(any -> new FolderBoundary(clusters.all()));
         this.console = new Console(
                 run,
                 new StepReader("\\fault", plan.scenario(), scenario, run.clusters()::rangeCount),
-                tempo.apply(cluster),
+                tempo.apply(homes),
                 plan.home());
         run.setUp();
-        Statements statements = new Statements(cluster);
-        plan.setUp()
-                .forEach(statement -> statements.must(statement.virtualCluster(), statement.sql()));
+        for (SessionPlan.Statement statement : plan.setUp()) {
+            new Statements(clusters.of(statement.virtualCluster()))
+                    .must(clusters.within(statement.virtualCluster()), statement.sql());
+        }
         news.taker = console::news;
         run.start();
     }
@@ -74,8 +86,8 @@ final class SessionWorld implements AutoCloseable {
         return run.simulation();
     }
 
-    SimCluster cluster() {
-        return run.clusters().all().get(0);
+    SimClusters clusters() {
+        return run.clusters();
     }
 
     long zeroNanos() {

@@ -2,6 +2,7 @@ package io.biplane.gateway.recording;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
+import io.biplane.scenario.model.ClusterSpec;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param flags the command line, for people
  * @param scenario text of the scenario whose world it is
  * @param seed where every draw comes from
- * @param home virtual cluster that clients without a wish come to
+ * @param home virtual cluster of the first cluster that clients without a wish come to
  * @param setUp statements carried out before anybody may connect, in order
  * @param externalIoDir the real folder behind {@code nodelocal://}; a replay does not open it
  */
@@ -45,10 +46,18 @@ public record SessionPlan(
     /**
      * One statement.
      *
-     * @param virtualCluster where it is carried out, as root
+     * @param virtualCluster where it is carried out, as root; {@code standby.system} if there are
+     *     two clusters
      * @param sql with a password's verifier in place of the password
      */
     public record Statement(String virtualCluster, String sql) {}
+
+    /** The virtual cluster of a cluster's clients that name none. */
+    public static String homeOf(ClusterSpec cluster) {
+        return !cluster.virtualized() || cluster.virtualClusters().isEmpty()
+                ? "system"
+                : cluster.virtualClusters().get(0).name();
+    }
 
     void write(ByteWriter out) {
         out.text(build).text(flags).text(scenario).i64(seed).text(home).varint(setUp.size());

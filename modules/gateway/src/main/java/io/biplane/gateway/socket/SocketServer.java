@@ -92,7 +92,7 @@ public final class SocketServer implements AutoCloseable {
      * Answers at an address; nothing changes when it does already.
      *
      * @param address a TCP port or the file of a unix socket
-     * @param node whose address it is; empty for the load balancer's
+     * @param node whose address it is, as in {@link BorderInput.Connected}
      * @return done when clients may connect, or with the reason why the address cannot be had
      */
     public CompletableFuture<Void> listen(SocketAddress address, String node) {

@@ -39,11 +39,12 @@ class DemoEngineTest {
                         List.of(),
                         false,
                         false,
-                        1),
+                        1,
+                        Optional.empty(),
+                        Optional.empty()),
                 new DemoRequest.Access(
                         "127.0.0.1",
-                        17_000,
-                        17_100,
+                        List.of(new DemoRequest.FirstPorts(17_000, 17_100)),
                         Optional.of("demo"),
                         new DemoRequest.Files(
                                 Optional.empty(),

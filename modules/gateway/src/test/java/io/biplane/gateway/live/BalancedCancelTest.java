@@ -70,7 +70,7 @@ class BalancedCancelTest {
                 query(session, "COPY t FROM STDIN");
             }
             if (isNodeKilled) {
-                world.cluster().node("n3").kill();
+                world.clusters().node("n3").kill();
             }
 
             for (long session = 1; session <= SESSIONS; session++) {

@@ -44,6 +44,8 @@ public record DemoRequest(
      * @param localities of the nodes, as {@code region=us-east1,az=b}, in order; may be fewer
      * @param isGlobal whether nodes are dealt to three regions, far apart
      * @param hasLoad whether simulated clients are busy beside the real ones
+     * @param release such as {@code 25.2}; empty for the default
+     * @param standby a second cluster with as many nodes, in the same places
      */
     public record Cluster(
             Optional<Path> scenario,
@@ -52,22 +54,42 @@ public record DemoRequest(
             List<String> localities,
             boolean isGlobal,
             boolean hasLoad,
-            long seed) {
+            long seed,
+            Optional<String> release,
+            Optional<Standby> standby) {
         public Cluster {
             localities = List.copyOf(localities);
         }
     }
 
     /**
+     * An empty virtualized cluster to replicate into.
+     *
+     * @param release empty for that of the primary
+     */
+    public record Standby(Optional<String> release) {}
+
+    /**
+     * Where a cluster listens. If a port is in use, the next free block is taken.
+     *
+     * @param sql port of the first node
+     * @param http port of the first node
+     */
+    public record FirstPorts(int sql, int http) {}
+
+    /**
      * Who gets in, and where.
      *
      * @param host name or address of this machine to listen on
-     * @param sqlPort of the first node; the next free block is taken when it is not free
-     * @param httpPort of the first node, as with {@code sqlPort}
+     * @param ports of the first cluster, then of the second if there is one
      * @param password of user {@code demo}; empty for an insecure cluster
      */
     public record Access(
-            String host, int sqlPort, int httpPort, Optional<String> password, Files files) {}
+            String host, List<FirstPorts> ports, Optional<String> password, Files files) {
+        public Access {
+            ports = List.copyOf(ports);
+        }
+    }
 
     /**
      * What clients need of this machine's files.
