@@ -74,6 +74,8 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("range.snapshot_delivered", "snapshot_sent comes before it");
         WITHOUT_A_WORD.put("range.snapshot_failed", "snapshot_sent comes before it");
         WITHOUT_A_WORD.put("range.transfer_refused", "its step is told as one without effect");
+        WITHOUT_A_WORD.put("replication.replicated", "each stream has some");
+        WITHOUT_A_WORD.put("replication.status", "each stream has some");
         WITHOUT_A_WORD.put("session.opened", "each client has one");
         WITHOUT_A_WORD.put("statistics.flushed", "each server that drains has one");
         WITHOUT_A_WORD.put("tenant.stopped", "drained comes after it");
@@ -103,7 +105,7 @@ class StateChangesTest {
             }
         }
         assertThat(wrong).isEmpty();
-        assertThat(layers()).as("layers that tell of changes").hasSize(5);
+        assertThat(layers()).as("layers that tell of changes").hasSize(6);
         assertThat(records()).as("records found").hasSizeGreaterThan(40);
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.recovery.statement;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.recovery.standby.ReplicationStatements;
 import io.biplane.recovery.storage.ExternalConnections;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
@@ -8,6 +9,7 @@ import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.RecoveryStatement;
+import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 
@@ -32,6 +34,9 @@ public final class RecoveryStatements implements RecoveryPort {
         if (statement instanceof ConnectionStatement connection) {
             return ExternalConnections.columns(connection);
         }
+        if (statement instanceof ReplicationStatement replication) {
+            return new ReplicationStatements(context).columns(replication);
+        }
         throw InvariantViolation.noCase(statement);
     }
 
@@ -46,6 +51,14 @@ public final class RecoveryStatements implements RecoveryPort {
         if (statement instanceof ConnectionStatement connection) {
             return new ExternalConnections(context).run(connection);
         }
+        if (statement instanceof ReplicationStatement replication) {
+            return new ReplicationStatements(context).run(replication, session);
+        }
         throw InvariantViolation.noCase(statement);
+    }
+
+    @Override
+    public Promise<String> replicationStatus(long ingestionJob) {
+        return new ReplicationStatements(context).status(ingestionJob);
     }
 }

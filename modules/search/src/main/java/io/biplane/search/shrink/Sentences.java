@@ -60,6 +60,9 @@ final class Sentences {
                     "(\\S+) job.checkpoint_refused scope=(\\S+) job=(\\S+) type=(.*)",
                     "$1 has lost its claim on $4 job $3 of $2"),
             Wording.of(
+                    "(\\S+) replication.status tenant_id=(\\S+) job=(\\S+) status=(.*)",
+                    "$1 records the stream into virtual cluster $2 as $4"),
+            Wording.of(
                     "(\\S+) range.replicas range=(\\S+) replicas=(.*)",
                     "$1 sees $2 with the replicas $3"),
             Wording.of(

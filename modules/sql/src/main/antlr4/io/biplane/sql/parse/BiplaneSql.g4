@@ -37,6 +37,7 @@ statement
     | jobStatement
     | createSchedule
     | externalConnection
+    | replication
     | transaction
     | virtualCluster
     | clusterSetting
@@ -79,7 +80,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | grantWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -282,6 +283,37 @@ externalConnection
     | DROP EXTERNAL word=name clusterName
     | SHOW EXTERNAL word=name clusterName?
     ;
+
+// ---- replication ----
+
+replication
+    : CREATE virtualClusterWord (IF NOT EXISTS)? clusterName FROM replicationSource
+    | ALTER virtualClusterWord clusterSpec replicationAction
+    | showReplication
+    ;
+
+/** LATEST, SYSTEM, OPTIONS, STATUS, PRIOR, DETAILS and the words of options are matched as names. */
+replicationAction
+    : START replicationSource
+    | (PAUSE | RESUME) REPLICATION
+    | COMPLETE REPLICATION TO word=name (TIME expr)?
+    | SET REPLICATION replicationOptions
+    ;
+
+replicationSource
+    : REPLICATION OF clusterName ON string (WITH (replicationOptions | word=name LPAREN replicationOptions RPAREN))?
+    ;
+
+replicationOptions : replicationOption (COMMA replicationOption)* ;
+replicationOption : READ VIRTUAL CLUSTER | name+ EQ expr ;
+
+showReplication
+    : SHOW (virtualClusters | virtualClusterWord clusterSpec) WITH replicationColumns (COMMA replicationColumns)*
+    ;
+
+replicationColumns : REPLICATION status=name | prior=name REPLICATION details=name ;
+
+replicationWord : REPLICATION | COMPLETE ;
 
 // ---- session ----
 
@@ -520,7 +552,7 @@ nonReserved
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
     | BACKUP | BACKUPS | RESTORE
-    | jobWord
+    | jobWord | replicationWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
     | grantWord
     | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
@@ -534,6 +566,7 @@ GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' 
 GRANTS : 'grants' ; PRIVILEGES : 'privileges' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
+REPLICATION : 'replication' ; COMPLETE : 'complete' ;
 JOB : 'job' ; JOBS : 'jobs' ; PAUSE : 'pause' ; RESUME : 'resume' ; CANCEL : 'cancel' ;
 SCHEDULE : 'schedule' ; SCHEDULES : 'schedules' ; RECURRING : 'recurring' ;
 ABORT : 'abort' ; ALL : 'all' ; ALTER : 'alter' ; ANALYZE : 'analyze' ; AND : 'and' ;

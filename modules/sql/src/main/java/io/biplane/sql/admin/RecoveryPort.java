@@ -5,6 +5,7 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.SqlType;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -24,6 +25,9 @@ public interface RecoveryPort {
 
         /** The same for a time on another cluster's clock, which may be in the future. */
         Timestamp anyTime(Expr clause);
+
+        /** The value of an expression without columns or placeholders. */
+        Object constant(Expr expr, SqlType type);
     }
 
     /** The columns of the statement's rows; none if it has no rows. Nothing is run. */
@@ -31,4 +35,7 @@ public interface RecoveryPort {
 
     /** Runs a statement that the user may run. A refusal is a failure with its {@link SqlError}. */
     Promise<ControlReply> run(RecoveryStatement statement, Session session);
+
+    /** The status of the stream that an ingestion job runs, such as {@code replicating}. */
+    Promise<String> replicationStatus(long ingestionJob);
 }

@@ -67,6 +67,17 @@ final class ControlChecks {
         }
     }
 
+    /** Source: docs/reference/replication.md §6. */
+    static void rejectSystemDestination(TenantSpec target) {
+        if (target.isSystem()) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "the destination tenant \"system\" (1) cannot be the system tenant")
+                    .hint("Replicate into an application virtual cluster, such as main.")
+                    .toException();
+        }
+    }
+
     /** A target that must be one virtual cluster and not the system's. */
     static void checkSingle(TenantSpec target, String action) {
         if (target == TenantSpec.All.ALL) {

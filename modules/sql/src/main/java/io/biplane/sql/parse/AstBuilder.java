@@ -97,6 +97,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.ExternalConnectionContext connection) {
             return ConnectionSyntax.build(connection);
         }
+        if (kind instanceof BiplaneSqlParser.ReplicationContext replication) {
+            return new ReplicationBuilder(exprs).statement(replication);
+        }
         if (kind instanceof BiplaneSqlParser.VirtualClusterContext cluster) {
             return ControlBuilder.virtualCluster(cluster);
         }

@@ -11,6 +11,7 @@ import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.ast.Statement;
 
 import java.util.ArrayList;
@@ -78,6 +79,9 @@ public final class Unparser {
         }
         if (statement instanceof ConnectionStatement connection) {
             return ConnectionSyntax.unparse(connection);
+        }
+        if (statement instanceof ReplicationStatement replication) {
+            return ReplicationUnparser.unparse(replication);
         }
         if (statement instanceof RangeStatement ranges) {
             return RangeUnparser.unparse(ranges);

@@ -421,6 +421,11 @@ final class StatementRunner {
         public Timestamp anyTime(Expr clause) {
             return past.timeOrFuture(clause);
         }
+
+        @Override
+        public Object constant(Expr expr, SqlType type) {
+            return constants(List.of(expr), List.of(type)).get(0);
+        }
     }
 
     /** The one place that decides which virtual cluster may make which. */

@@ -57,7 +57,7 @@ final class JobStatements implements JobPort {
             job.spec().description(),
             job.user(),
             job.status().word(),
-            runningStatus.isEmpty() || !job.status().isActive() ? Null.NULL : runningStatus,
+            runningStatus.isEmpty() || job.status().isFinished() ? Null.NULL : runningStatus,
             timestamp(job.createdAtNanos()),
             timestamp(job.createdAtNanos()),
             job.status().isFinished() ? timestamp(job.modifiedAtNanos()) : Null.NULL,

@@ -69,6 +69,11 @@ public final class Jobs {
 
     /** Buffers a new job of the context's user. It starts on this node, if that stays up. */
     public void create(KvTransaction transaction, long id, JobSpec spec) {
+        create(transaction, id, spec, JobProgress.NONE);
+    }
+
+    /** The same for a job that starts with progress. */
+    public void create(KvTransaction transaction, long id, JobSpec spec, JobProgress progress) {
         long nowNanos = nowNanos();
         JobClaim reserved = new JobClaim(Optional.of(context.server().nodes().self()), 0);
         table.insert(
@@ -80,7 +85,7 @@ public final class Jobs {
                         nowNanos,
                         nowNanos,
                         JobStatus.RUNNING,
-                        JobProgress.NONE,
+                        progress,
                         Optional.empty(),
                         reserved,
                         0,

@@ -167,7 +167,7 @@ public final class NodeControlPlane
     @Override
     public Promise<ControlReply> showVirtualClusters(
             ControlStatement.ShowVirtualClusters statement) {
-        return TenantStatements.show(context, statement);
+        return TenantStatements.show(context, statement, recovery());
     }
 
     @Override

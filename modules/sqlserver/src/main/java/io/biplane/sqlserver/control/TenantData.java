@@ -32,6 +32,16 @@ public final class TenantData {
 
     private TenantData() {}
 
+    /** All rows by id, including those of dropped virtual clusters. */
+    public static Promise<List<TenantRecord>> all(KvTransaction transaction) {
+        return Transactions.tenants(transaction);
+    }
+
+    /** The row of a virtual cluster in any state; fails with 42704. */
+    public static Promise<TenantRecord> find(KvTransaction transaction, TenantSpec spec) {
+        return all(transaction).map(tenants -> Transactions.find(tenants, spec));
+    }
+
     /** The row of a virtual cluster; fails with 42704, or with 55000 unless its data is ready. */
     public static Promise<TenantRecord> findReady(KvTransaction transaction, TenantSpec spec) {
         return find(transaction, spec, DataState.READY);
@@ -121,7 +131,8 @@ public final class TenantData {
                 .flatMap(dropped -> context.bulk().clearTenant(id).map(cleared -> true));
     }
 
-    private static void put(KvTransaction transaction, TenantRecord row) {
+    /** Buffers a change of a row that the transaction has read. */
+    public static void put(KvTransaction transaction, TenantRecord row) {
         transaction.put(SystemTables.tenant(row.id()), row.encode());
     }
 }

@@ -8,6 +8,7 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
@@ -47,30 +48,40 @@ final class TenantStatements {
     private TenantStatements() {}
 
     static Promise<ControlReply> show(
-            ControlContext context, ControlStatement.ShowVirtualClusters statement) {
-        return Transactions.run(
-                        context.kv(),
-                        transaction -> Transactions.tenants(transaction)
-                                .map(tenants -> chosen(tenants, statement.target())))
+            ControlContext context,
+            ControlStatement.ShowVirtualClusters statement,
+            RecoveryPort recovery) {
+        return Transactions.run(context.kv(), Transactions::tenants)
+                .flatMap(tenants -> chosen(tenants, statement.target(), recovery))
                 .map(rows -> new ControlReply.Rows(COLUMNS, rows));
     }
 
-    private static List<Object[]> chosen(List<TenantRecord> tenants, TenantSpec target) {
+    private static Promise<List<Object[]>> chosen(
+            List<TenantRecord> tenants, TenantSpec target, RecoveryPort recovery) {
         List<TenantRecord> chosen = target == TenantSpec.All.ALL
                 ? tenants
                 : List.of(Transactions.find(tenants, target));
-        List<Object[]> rows = new ArrayList<>();
+        Promise<List<Object[]>> all = Promise.ready(new ArrayList<>());
         for (TenantRecord tenant : chosen) {
             if (tenant.dataState() != DataState.DROPPING) {
-                rows.add(new Object[] {
-                    tenant.id().value(),
-                    tenant.name(),
-                    tenant.dataState().word(),
-                    tenant.serviceMode().toString()
-                });
+                all = all.flatMap(rows -> dataState(tenant, recovery).map(state -> {
+                    rows.add(new Object[] {
+                        tenant.id().value(),
+                        tenant.name(),
+                        state,
+                        tenant.serviceMode().toString()
+                    });
+                    return rows;
+                }));
             }
         }
-        return rows;
+        return all;
+    }
+
+    private static Promise<String> dataState(TenantRecord tenant, RecoveryPort recovery) {
+        return tenant.replication().hasIngestionJob()
+                ? recovery.replicationStatus(tenant.replication().ingestionJob())
+                : Promise.ready(tenant.dataState().word());
     }
 
     /**

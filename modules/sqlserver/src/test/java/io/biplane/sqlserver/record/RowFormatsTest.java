@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.server.ServiceMode;
 
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Optional;
 
 /** Rows of the control plane say their format first. */
 class RowFormatsTest {
@@ -24,6 +28,20 @@ class RowFormatsTest {
         assertThat(InstanceRecord.decode(record.encode(OLD)))
                 .isEqualTo(new InstanceRecord(NEW, 7_000, false));
         assertThat(InstanceRecord.decode(record.encode(NEW))).isEqualTo(record);
+    }
+
+    @Test
+    void when_aTenantHasAPartInReplication_then_onlyItsRowGrows() {
+        TenantId id = new TenantId(3);
+        TenantRecord plain = new TenantRecord(id, "main", DataState.ADD, ServiceMode.NONE);
+        TenantRecord replicated = plain.with(new TenantReplication(
+                7,
+                Optional.of(new TenantReplication.Prior(
+                        "c-1", new TenantId(5), new Timestamp(8, 1), new Timestamp(9, 2))),
+                Optional.of(new TenantId(4))));
+
+        assertThat(plain.encode()).isEqualTo(RowCodec.encode(1, List.of("main", "ADD", "NONE")));
+        assertThat(TenantRecord.decode(id, replicated.encode())).isEqualTo(replicated);
     }
 
     @Test

@@ -1,0 +1,37 @@
+package io.biplane.recovery.change;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.trace.StateChange;
+
+import java.util.List;
+
+/** The changes of a replication stream. */
+public sealed interface ReplicationChange extends StateChange {
+    /** The stream into a standby's virtual cluster has entered a status. */
+    record StatusChanged(TenantId tenant, long job, ReplicationStatus status)
+            implements ReplicationChange {
+        @Override
+        public String kind() {
+            return "replication.status";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("tenant_id", tenant.value(), "job", job, "status", status.word());
+        }
+    }
+
+    /** The stored replicated time has advanced. It is a reading of the source's clock. */
+    record Replicated(TenantId tenant, long job, Timestamp time) implements ReplicationChange {
+        @Override
+        public String kind() {
+            return "replication.replicated";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("tenant_id", tenant.value(), "job", job, "replicated_time", time);
+        }
+    }
+}
