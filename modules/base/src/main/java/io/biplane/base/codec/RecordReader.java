@@ -59,6 +59,11 @@ public final class RecordReader {
         return in.constant(values);
     }
 
+    /** Whether the record has no further field. */
+    public boolean atEnd() {
+        return in.atEnd();
+    }
+
     public boolean bool() {
         return in.bool();
     }

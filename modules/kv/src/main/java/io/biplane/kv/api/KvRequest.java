@@ -6,6 +6,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 
 import java.util.List;
+import java.util.Optional;
 
 /** One operation of a batch. */
 public sealed interface KvRequest {
@@ -126,10 +127,23 @@ public sealed interface KvRequest {
      * Removes all versions in a span, so that reads of the past no longer see them. Answered by
      * {@link KvResponse.Progress}, which resumes at the span's start if nothing was done.
      *
+     * <p>A range that closes timestamps or is protected keeps its history: unless the threshold is
+     * raised, it writes deletes instead.
+     *
      * @param collectedUpTo nothing is done until the range's GC threshold has reached this time
      * @param raisesThreshold whether reads of the range's past fail afterwards
      */
     record Clear(Span span, Timestamp collectedUpTo, boolean raisesThreshold) implements Paged {}
+
+    /**
+     * Asks a rangefeed for its next page, and is answered by {@link KvResponse.FeedPage} when there
+     * is one. Each request is the credit for one page.
+     *
+     * @param after the caller has all versions of the span up to this time
+     * @param cursor from the previous page. Without one that the replica knows, the feed starts
+     *     with a catch-up scan above {@code after}
+     */
+    record Feed(Span span, Timestamp after, Optional<TxnId> cursor) implements Paged {}
 
     /** The keys that one range must hold to evaluate the request. */
     default Span routedSpan() {
@@ -147,6 +161,7 @@ public sealed interface KvRequest {
                 || this instanceof Scan
                 || this instanceof Refresh
                 || this instanceof Export
+                || this instanceof Feed
                 || isAboutRange();
     }
 

@@ -19,6 +19,9 @@ final class KvRequestSpans {
         if (request instanceof KvRequest.Export export) {
             return export.span();
         }
+        if (request instanceof KvRequest.Feed feed) {
+            return feed.span();
+        }
         if (request instanceof KvRequest.Clear clear) {
             return clear.span();
         }

@@ -66,6 +66,28 @@ public sealed interface KvResponse {
      */
     record Progress(Optional<Key> resume) implements KvResponse {}
 
+    /**
+     * Answer to a rangefeed's request.
+     *
+     * @param versions values and deletes, in no particular order
+     * @param resolved all versions up to this time are in this page or an earlier one
+     * @param beyond the end of the range, if the span goes further. The page says nothing of the
+     *     keys from there on
+     * @param cursor continues the feed; valid once
+     * @param keysRead how many keys a catch-up scan examined
+     */
+    record FeedPage(
+            List<KeyVersion> versions,
+            Timestamp resolved,
+            Optional<Key> beyond,
+            TxnId cursor,
+            int keysRead)
+            implements KvResponse {
+        public FeedPage {
+            versions = List.copyOf(versions);
+        }
+    }
+
     /** One live key. */
     record Row(Key key, byte[] value) {}
 

@@ -15,6 +15,7 @@ import io.biplane.kv.api.TxnId;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Bytes of batches on their way to a range. Each request is a section. */
 public final class BatchCodec {
@@ -35,17 +36,15 @@ public final class BatchCodec {
     private static final int EXPORT = 14;
     private static final int INGEST = 15;
     private static final int CLEAR = 16;
+    private static final int FEED = 30;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
     private BatchCodec() {}
 
     public static void write(ByteWriter out, BatchRequest batch) {
-        out.varint(batch.tenant().value())
-                .varint(batch.txn().coordinator())
-                .signedVarint(batch.txn().incarnation())
-                .varint(batch.txn().sequence())
-                .timestamp(batch.readAt())
+        write(out.varint(batch.tenant().value()), batch.txn());
+        out.timestamp(batch.readAt())
                 .timestamp(batch.uncertainTo())
                 .varint(batch.requests().size());
         for (KvRequest request : batch.requests()) {
@@ -96,6 +95,10 @@ public final class BatchCodec {
             out.u8(RELOCATE_LEASE).varKey(move.key()).varint(move.to().value());
         } else if (request instanceof KvRequest.Scatter scatter) {
             out.u8(SCATTER).varKey(scatter.key());
+        } else if (request instanceof KvRequest.Feed feed) {
+            write(out.u8(FEED), feed.span());
+            out.timestamp(feed.after()).bool(feed.cursor().isPresent());
+            feed.cursor().ifPresent(cursor -> write(out, cursor));
         } else if (request instanceof KvRequest.Export export) {
             write(out.u8(EXPORT), export.span());
             out.timestamp(export.after()).bool(export.allRevisions()).varint(export.maxBytes());
@@ -110,6 +113,14 @@ public final class BatchCodec {
         }
     }
 
+    static void write(ByteWriter out, TxnId id) {
+        out.varint(id.coordinator()).signedVarint(id.incarnation()).varint(id.sequence());
+    }
+
+    static TxnId readId(ByteReader in) {
+        return new TxnId(in.varint32(), in.signedVarint(), in.varint());
+    }
+
     private static void write(ByteWriter out, Span span) {
         out.varKey(span.start()).varKey(span.end());
     }
@@ -117,7 +128,7 @@ public final class BatchCodec {
     /** Reads what {@link #write(ByteWriter, BatchRequest)} wrote. */
     public static BatchRequest read(ByteReader in) {
         TenantId tenant = new TenantId(in.varint());
-        TxnId txn = new TxnId(in.varint32(), in.signedVarint(), in.varint());
+        TxnId txn = readId(in);
         Timestamp readAt = in.timestamp();
         Timestamp uncertainTo = in.timestamp();
         int count = in.count(REQUEST_BYTES_MIN);
@@ -151,6 +162,11 @@ public final class BatchCodec {
             case RELOCATE_LEASE ->
                 new KvRequest.RelocateLease(in.varKey(), new NodeId(in.varint32()));
             case SCATTER -> new KvRequest.Scatter(in.varKey());
+            case FEED ->
+                new KvRequest.Feed(
+                        readSpan(in),
+                        in.timestamp(),
+                        in.bool() ? Optional.of(readId(in)) : Optional.empty());
             case EXPORT ->
                 new KvRequest.Export(readSpan(in), in.timestamp(), in.bool(), in.varint32());
             case INGEST -> new KvRequest.Ingest(VersionsCodec.read(in), in.bool());

@@ -39,6 +39,7 @@ public final class ReplyCodec {
     private static final int RANGE_INFO = 4;
     private static final int VERSIONS = 5;
     private static final int PROGRESS = 6;
+    private static final int FEED_PAGE = 30;
 
     /** Length and kind of a response. */
     private static final int RESPONSE_BYTES_MIN = 2;
@@ -109,6 +110,11 @@ public final class ReplyCodec {
             VersionsCodec.write(out.u8(VERSIONS), page.versions());
             writeResume(out, page.resume());
             out.timestamp(page.gcThreshold()).varint(page.keysRead());
+        } else if (response instanceof KvResponse.FeedPage page) {
+            VersionsCodec.write(out.u8(FEED_PAGE), page.versions());
+            writeResume(out.timestamp(page.resolved()), page.beyond());
+            BatchCodec.write(out, page.cursor());
+            out.varint(page.keysRead());
         } else if (response instanceof KvResponse.Progress progress) {
             writeResume(out.u8(PROGRESS), progress.resume());
         } else if (response instanceof KvResponse.Done) {
@@ -199,6 +205,13 @@ public final class ReplyCodec {
             case VERSIONS ->
                 new KvResponse.Versions(
                         VersionsCodec.read(in), readResume(in), in.timestamp(), in.varint32());
+            case FEED_PAGE ->
+                new KvResponse.FeedPage(
+                        VersionsCodec.read(in),
+                        in.timestamp(),
+                        readResume(in),
+                        BatchCodec.readId(in),
+                        in.varint32());
             case PROGRESS -> new KvResponse.Progress(readResume(in));
             case DONE -> KvResponse.Done.INSTANCE;
             case RANGE_INFO ->

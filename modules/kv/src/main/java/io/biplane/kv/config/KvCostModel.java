@@ -58,6 +58,9 @@ public record KvCostModel(
         }
         if (reply instanceof BatchReply.Ok ok) {
             for (KvResponse response : ok.responses()) {
+                if (response instanceof KvResponse.FeedPage page) {
+                    nanos += Math.max(page.keysRead(), page.versions().size()) * rowNanos;
+                }
                 if (response instanceof KvResponse.Versions page) {
                     nanos += Math.max(page.keysRead(), page.versions().size()) * rowNanos;
                 }

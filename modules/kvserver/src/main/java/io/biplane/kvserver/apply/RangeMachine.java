@@ -103,8 +103,7 @@ public final class RangeMachine {
                     // The new range copies from the engine, which must hold all earlier entries.
                     commit(after, batch);
                     batch = WriteBatch.builder();
-                    RightHalf.write(
-                            engine, self, split, after.gcThreshold(), format.getAsInt(), batch);
+                    RightHalf.write(engine, self, split, after, format.getAsInt(), batch);
                 }
                 batch.append(command.get().batch());
             }
@@ -202,7 +201,12 @@ public final class RangeMachine {
         long digest = CommandDigest.fold(applied.digest(), entry.term(), outcome);
         if (outcome != ApplyOutcome.EFFECTIVE) {
             return new RangeState(
-                    new AppliedState(entry.index(), entry.term(), applied.leaseIndex(), digest),
+                    new AppliedState(
+                            entry.index(),
+                            entry.term(),
+                            applied.leaseIndex(),
+                            digest,
+                            applied.closed()),
                     at.descriptor(),
                     at.lease(),
                     at.gcThreshold());
@@ -210,7 +214,11 @@ public final class RangeMachine {
         ReplicatedCommand effective = command.orElseThrow();
         long leaseIndex = Math.max(applied.leaseIndex(), effective.leaseIndex());
         AppliedState next = new AppliedState(
-                entry.index(), entry.term(), leaseIndex, CommandDigest.fold(digest, effective));
+                entry.index(),
+                entry.term(),
+                leaseIndex,
+                CommandDigest.fold(digest, effective),
+                applied.closed().max(effective.closed()));
         Trigger.Metadata after = effective.trigger().apply(at.metadata());
         return new RangeState(
                 next,

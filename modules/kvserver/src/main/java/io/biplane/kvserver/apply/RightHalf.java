@@ -1,7 +1,6 @@
 package io.biplane.kvserver.apply;
 
 import io.biplane.base.id.NodeId;
-import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
@@ -30,12 +29,13 @@ final class RightHalf {
      * successor. Source: CockroachDB {@code splitPreApply}.
      *
      * @param engine must hold everything that was applied before the split
+     * @param left the state before the split
      */
     static void write(
             Engine engine,
             NodeId self,
             Trigger.Split split,
-            Timestamp gcThreshold,
+            RangeState left,
             int format,
             WriteBatch.Builder batch) {
         RangeDescriptor right = split.right();
@@ -43,9 +43,13 @@ final class RightHalf {
             batch.clear(right.span());
             return;
         }
-        AppliedState initial =
-                new AppliedState(BootstrapPlan.INITIAL_INDEX, BootstrapPlan.INITIAL_TERM, 0, 0);
-        new RangeState(initial, right, Optional.of(split.rightLease()), gcThreshold)
+        AppliedState initial = new AppliedState(
+                BootstrapPlan.INITIAL_INDEX,
+                BootstrapPlan.INITIAL_TERM,
+                0,
+                0,
+                left.applied().closed());
+        new RangeState(initial, right, Optional.of(split.rightLease()), left.gcThreshold())
                 .store(batch, format);
         ReplayRecords.copy(engine, split.left().id(), right.id(), batch);
     }

@@ -5,6 +5,7 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Timestamp;
 import io.biplane.raft.EmptyPayload;
 import io.biplane.raft.Payload;
 import io.biplane.raft.ReplicaId;
@@ -21,6 +22,7 @@ public final class PayloadCodec {
     private static final int EMPTY = 0;
     private static final int COMMAND = 1;
     private static final int MEMBERSHIP = 2;
+    private static final int CLOSING_COMMAND = 3;
 
     /** A kind and a replica. */
     private static final int STEP_BYTES = 9;
@@ -43,8 +45,12 @@ public final class PayloadCodec {
     /** Writes any payload of a range's log. */
     public static void write(ByteWriter out, Payload payload) {
         if (payload instanceof ReplicatedCommand command) {
-            out.u8(COMMAND)
-                    .i32(command.id().node())
+            if (command.closed().isZero()) {
+                out.u8(COMMAND);
+            } else {
+                out.u8(CLOSING_COMMAND).timestamp(command.closed());
+            }
+            out.i32(command.id().node())
                     .i64(command.id().incarnation())
                     .i64(command.id().number())
                     .i64(command.leaseSequence())
@@ -72,14 +78,15 @@ public final class PayloadCodec {
         int kind = in.u8();
         return switch (kind) {
             case EMPTY -> EmptyPayload.INSTANCE;
-            case COMMAND -> readCommand(in);
+            case COMMAND -> readCommand(in, Timestamp.ZERO);
+            case CLOSING_COMMAND -> readCommand(in, in.timestamp());
             case MEMBERSHIP -> readMembership(in);
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no payload of kind " + kind);
         };
     }
 
-    private static ReplicatedCommand readCommand(ByteReader in) {
+    private static ReplicatedCommand readCommand(ByteReader in, Timestamp closed) {
         ProposalId id = new ProposalId(in.i32(), in.i64(), in.i64());
         long leaseSequence = in.i64();
         long leaseIndex = in.i64();
@@ -90,7 +97,8 @@ public final class PayloadCodec {
             throw new CorruptDataException(
                     Reason.MALFORMED, "a write batch that does not end where it should");
         }
-        return new ReplicatedCommand(id, leaseSequence, leaseIndex, batch, Trigger.read(in));
+        return new ReplicatedCommand(
+                id, leaseSequence, leaseIndex, batch, Trigger.read(in), closed);
     }
 
     private static MembershipChange readMembership(ByteReader in) {

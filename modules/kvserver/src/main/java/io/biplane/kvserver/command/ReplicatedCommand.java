@@ -1,5 +1,6 @@
 package io.biplane.kvserver.command;
 
+import io.biplane.base.key.Timestamp;
 import io.biplane.raft.Payload;
 import io.biplane.storage.engine.WriteBatch;
 
@@ -18,21 +19,36 @@ import io.biplane.storage.engine.WriteBatch;
  *     only the sequence
  * @param batch rows and local records to write
  * @param trigger what else changes
+ * @param closed no command that takes effect later writes at or below it; zero while the range does
+ *     not close timestamps
  */
 public record ReplicatedCommand(
-        ProposalId id, long leaseSequence, long leaseIndex, WriteBatch batch, Trigger trigger)
+        ProposalId id,
+        long leaseSequence,
+        long leaseIndex,
+        WriteBatch batch,
+        Trigger trigger,
+        Timestamp closed)
         implements Payload {
     /** Framing, ids and guards. Our choice: what {@link PayloadCodec} writes. */
     private static final int OVERHEAD_BYTES = 48;
 
+    private static final int TIMESTAMP_BYTES = 12;
+
+    /** A command that closes no timestamp. */
+    public ReplicatedCommand(
+            ProposalId id, long leaseSequence, long leaseIndex, WriteBatch batch, Trigger trigger) {
+        this(id, leaseSequence, leaseIndex, batch, trigger, Timestamp.ZERO);
+    }
+
     /** The same effect at another position. */
     public ReplicatedCommand at(long newLeaseIndex) {
-        return new ReplicatedCommand(id, leaseSequence, newLeaseIndex, batch, trigger);
+        return new ReplicatedCommand(id, leaseSequence, newLeaseIndex, batch, trigger, closed);
     }
 
     @Override
     public int sizeBytes() {
-        return OVERHEAD_BYTES + batch.sizeBytes();
+        return OVERHEAD_BYTES + batch.sizeBytes() + (closed.isZero() ? 0 : TIMESTAMP_BYTES);
     }
 
     @Override

@@ -27,6 +27,9 @@ public final class BatchEvaluator {
     private final GarbageCollection garbage;
     private final Function<Timestamp, Optional<BatchReply>> refusal;
 
+    /** Whether the range has a closed timestamp. */
+    private boolean isClosing;
+
     /**
      * An evaluator for a range's replica.
      *
@@ -57,6 +60,12 @@ public final class BatchEvaluator {
     public void leaseStarted(Timestamp mark) {
         cache.reset(mark);
         records.reload();
+    }
+
+    /** Pushes all later writes above a closed timestamp, like a read of the whole range. */
+    public void closeUpTo(Timestamp closed) {
+        cache.raise(closed);
+        isClosing |= !closed.isZero();
     }
 
     /** No read was served above this; a cooperative transfer's start must not lie below it. */
@@ -114,6 +123,7 @@ public final class BatchEvaluator {
             return Evaluation.failed(new BatchReply.DeadlineExceeded(at));
         }
         WriteBatch.Builder effect = WriteBatch.builder();
+        KvResponse.Progress progress = page.done();
         KvRequest request = batch.requests().get(0);
         if (request instanceof KvRequest.Ingest ingest) {
             failure = page.ingest(ingest, at, effect);
@@ -123,15 +133,19 @@ public final class BatchEvaluator {
                         new KvResponse.Progress(Optional.of(page.span().start()));
                 return new Evaluation(new BatchReply.Ok(List.of(notYet), at), Optional.empty(), at);
             }
-            effect.clear(page.span());
             if (clear.raisesThreshold()) {
-                effect.collectGarbage(page.span(), at);
+                effect.clear(page.span()).collectGarbage(page.span(), at);
+            } else if (isClosing || garbage.isProtected()) {
+                // A rangefeed, now or from the protected time, must see the rows go.
+                progress = page.deleteAll(at, effect);
+            } else {
+                effect.clear(page.span());
             }
         }
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
         }
-        BatchReply.Ok reply = new BatchReply.Ok(List.of(page.done()), at);
+        BatchReply.Ok reply = new BatchReply.Ok(List.of(progress), at);
         records.note(batch.txn(), reply, effect);
         return new Evaluation(reply, Optional.of(effect.build()), at);
     }

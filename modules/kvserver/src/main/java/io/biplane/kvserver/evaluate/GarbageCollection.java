@@ -114,6 +114,11 @@ public final class GarbageCollection {
         return Math.min(INTERVAL_NANOS_MAX, ttlNanos.get().orElseThrow() / LOOKS);
     }
 
+    /** Whether the last look found a protected timestamp in the range. */
+    boolean isProtected() {
+        return !protectedFrom.equals(Timestamp.MAX);
+    }
+
     /** Up to which the range's history has been collected. */
     public Timestamp threshold() {
         return threshold.get();

@@ -43,6 +43,10 @@ public final class Latches {
 
     /** Enters a batch with the spans its requests touch. */
     public Entered enter(BatchRequest batch) {
+        if (batch.requests().get(0) instanceof KvRequest.Feed) {
+            return enter(
+                    List.of(), List.of()); // the closed timestamp accounts for writes in flight
+        }
         List<Span> reads = new ArrayList<>();
         List<Span> writes = new ArrayList<>();
         for (KvRequest request : batch.requests()) {

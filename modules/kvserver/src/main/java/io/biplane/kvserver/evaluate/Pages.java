@@ -73,6 +73,16 @@ final class Pages {
                 versions, changes.resume().or(() -> beyond), gcThreshold, changes.keysRead());
     }
 
+    /** Adds a delete of each live key to {@code effect}, for a page of keys. */
+    KvResponse.Progress deleteAll(Timestamp at, WriteBatch.Builder effect) {
+        Changes newest =
+                engine.changes(span, Timestamp.ZERO, at, false, ScanLimits.rows(EXPORT_KEYS_MAX));
+        newest.versions().stream()
+                .filter(version -> !version.tombstone())
+                .forEach(version -> effect.delete(version.key(), at));
+        return new KvResponse.Progress(newest.resume().or(() -> beyond));
+    }
+
     /** The highest timestamp that the request brings with it, or zero. */
     Timestamp newestTimestamp() {
         Timestamp newest = Timestamp.ZERO;

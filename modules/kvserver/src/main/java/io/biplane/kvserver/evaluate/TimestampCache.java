@@ -49,6 +49,11 @@ public final class TimestampCache {
         }
     }
 
+    /** Notes that all keys were read at {@code at}. */
+    public void raise(Timestamp at) {
+        lowWater = lowWater.max(at);
+    }
+
     /** No key of the span was read above the result. */
     public Timestamp highest(Span span) {
         return lowWater.max(newer.highestIn(span)).max(older.highestIn(span));

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 /** What is watched of one range. Owned by {@link SimulationInvariants}. */
 final class RangeWatch {
     final GroupInvariants raft = new GroupInvariants(RangeWatch::same);
+    final ClosedStaysClosed closed = new ClosedStaysClosed();
     final AppliedHistory applied = new AppliedHistory();
     final TreeMap<NodeId, ServingProbe> probes = new TreeMap<>();
     final TreeMap<NodeId, ReplicaId> replicas = new TreeMap<>();

@@ -16,6 +16,7 @@ import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
+import io.biplane.kvserver.command.ProposalId;
 import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.command.Trigger;
 import io.biplane.kvserver.liveness.LivenessView;
@@ -25,6 +26,7 @@ import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
+import io.biplane.storage.engine.Version;
 
 import java.util.List;
 import java.util.Map;
@@ -271,6 +273,9 @@ public final class SimulationInvariants implements ReplicaObserver {
                     + entry.entry().index() + ", where lease " + inForce
                     + " is in force");
         }
+        watch.closed
+                .lateWrite(entry.entry().index(), command)
+                .ifPresent(late -> writesLate(range, watch, node, late));
         if (command.trigger() instanceof Trigger.NewDescriptor change) {
             watch.sees(change.descriptor());
             watch.reconfigured.add(command.leaseSequence());
@@ -330,6 +335,7 @@ public final class SimulationInvariants implements ReplicaObserver {
         right.sees(split.right());
         // Like an acknowledged write: a replica that has not applied the split must not serve.
         left.acknowledgedIndex = Math.max(left.acknowledgedIndex, index);
+        right.closed.closes(left.closed.closed());
         right.servedAt = left.servedAt;
         right.servedBeyondLimit = left.servedBeyondLimit;
         right.begunSequence = split.rightLease().sequence();
@@ -342,6 +348,29 @@ public final class SimulationInvariants implements ReplicaObserver {
         return rightHalves.values().stream()
                 .map(range -> watch(range).descriptor.orElseThrow())
                 .toList();
+    }
+
+    @Override
+    public void closes(RangeId range, Timestamp closed) {
+        if (!clocks.isBeyond(closed)) {
+            watch(range).closed.closes(closed);
+        }
+    }
+
+    @Override
+    public void ingestsHistory(RangeId range, ProposalId proposal) {
+        watch(range).closed.exempt(proposal);
+    }
+
+    private void writesLate(RangeId range, RangeWatch watch, NodeId node, Version late) {
+        Timestamp closed = watch.closed.closed();
+        UnaryOperator<String> told = name -> node + " applies a write at " + late.at() + " to "
+                + name + ", which has closed " + closed;
+        if (watch.begunBeyondLimit) {
+            breaksBeyondLimit(range, told);
+        } else {
+            breaksServing(range, told);
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireCodecs;
 import io.biplane.kv.codec.KvWire;
 import io.biplane.kvserver.clock.ClockWire;
+import io.biplane.kvserver.closed.ClosedUpdate;
 import io.biplane.kvserver.gossip.GossipWire;
 import io.biplane.kvserver.liveness.LivenessWire;
 import io.biplane.kvserver.peer.PeerWire;
@@ -19,6 +20,7 @@ public final class KvServerWire {
     public static final List<WireCodec<?>> CODECS = Stream.of(
                     PeerWire.CODECS,
                     RaftWire.CODECS,
+                    ClosedUpdate.CODECS,
                     GossipWire.CODECS,
                     LivenessWire.CODECS,
                     ClockWire.CODECS,

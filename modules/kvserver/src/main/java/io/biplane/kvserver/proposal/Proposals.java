@@ -1,5 +1,6 @@
 package io.biplane.kvserver.proposal;
 
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.ApplyOutcome;
@@ -90,15 +91,20 @@ public final class Proposals {
                 leaseSequence,
                 leaseIndex,
                 batch,
-                trigger);
+                trigger,
+                proposing.closed());
         pending.put(
                 number,
                 new Pending(command, proposing.waiter(), proposing.nowNanos() + reproposalNanos));
         return command;
     }
 
-    /** Who waits, and since when. */
-    public record Proposing(Waiter waiter, long nowNanos) {}
+    /** Who waits, since when, and the closed timestamp that the command carries. */
+    public record Proposing(Waiter waiter, long nowNanos, Timestamp closed) {
+        public Proposing(Waiter waiter, long nowNanos) {
+            this(waiter, nowNanos, Timestamp.ZERO);
+        }
+    }
 
     /**
      * An entry was applied. Tells the waiter if it was one of ours.

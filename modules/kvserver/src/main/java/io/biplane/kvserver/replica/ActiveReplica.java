@@ -52,6 +52,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     private final ReplicaContext context;
     private final RaftDriver group;
     private final Leasing leasing;
+    private final Closer closer;
     private final Proposer proposer;
     private final RangeSplitter splitter;
     private final Requests requests;
@@ -81,13 +82,14 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         this.appliedBefore = startUp.start().core().committedIndex();
         this.inheritedIndex = startUp.start().core().lastIndex();
         this.leasing = new Leasing(context, group, startUp);
-        this.proposer = new Proposer(context, group);
+        this.closer = new Closer(context, group, leasing);
+        this.proposer = new Proposer(context, group, closer);
         this.splitter = new RangeSplitter(
                 context,
                 group,
                 (trigger, waiter) -> proposer.propose(WriteBatch.EMPTY, trigger, waiter));
         this.requests = new Requests(
-                context, group, leasing, splitter, this, later.read(), later.protections());
+                context, group, leasing, splitter, closer, this, later.read(), later.protections());
         this.lag = new ReplicationLag(group.core(), context.nowNanos());
         this.leaseMoves = new LeaseMoves(context, group, leasing, lag, this::proposeLease);
         this.changer = new MemberChanger(context, group, lag, new ChangeHost(), later.lookAgain());
@@ -111,6 +113,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
                         context.self(),
                         replica.reporter.probe(replica::servesUnderSequence));
         replica.group.state().ifPresent(state -> replica.reporter.available(state.descriptor()));
+        replica.group.state().ifPresent(state -> replica.closer.announce());
         if (origin == ReplicaOrigin.PLANNED_LEASEHOLDER) {
             replica.core().setPriority(Priority.PREFERRED, context.nowNanos());
             replica.core().campaign(context.nowNanos());
@@ -221,6 +224,9 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
 
     void tick() {
         reporter.onTick();
+        if (!hasLeft()) {
+            requests.resumeFeeds();
+        }
         long nowNanos = context.nowNanos();
         if (!isBusySinceTick && mayQuiesce() && group.quiesce(nowNanos)) {
             return;
@@ -414,6 +420,12 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
 
     @Override
     public void onApplied(List<AppliedEntry> entries) {
+        // Rangefeeds take all entries first: the closed timestamp is already that of the last one.
+        for (AppliedEntry applied : entries) {
+            if (applied.outcome() == ApplyOutcome.EFFECTIVE) {
+                requests.feeds().onApplied(applied.command().orElseThrow());
+            }
+        }
         for (AppliedEntry applied : entries) {
             if (applied.outcome() == ApplyOutcome.EFFECTIVE) {
                 onEffect(applied);
@@ -424,6 +436,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             return;
         }
         truncation.onApplied(entries);
+        closer.announce();
         lag.observe(context.nowNanos());
         changer.look(context.nowNanos());
         if (core().isLeader() && !leasing.holds()) {
@@ -499,6 +512,8 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     @Override
     public void onSnapshotApplied() {
         RangeState state = group.state().orElseThrow();
+        requests.feeds().onSnapshot(state);
+        closer.announce();
         leasing.onSnapshot();
         proposer.onSnapshot(state);
         // Only its holder tells of a lease, and may learn of it in no other way.

@@ -1,7 +1,9 @@
 package io.biplane.kvserver.replica;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.config.ClosedTimestampSettings;
 import io.biplane.kv.config.NodeView;
 import io.biplane.kvserver.gossip.StoreCapacities;
 import io.biplane.kvserver.liveness.LivenessView;
@@ -31,4 +33,10 @@ public record NodeViews(
         StoreCapacities stores,
         NodeView<Optional<SpanConfigs>> spanConfigs,
         LiveSettings settings,
-        int newestFormat) {}
+        int newestFormat) {
+    /** The timestamp that leaseholders aim to close now; never zero. */
+    public Timestamp closedTimestampTarget() {
+        long lagNanos = settings.value(ClosedTimestampSettings.TARGET_DURATION).toNanos();
+        return Timestamp.of(Math.max(1, clock.peek().wallNanos() - Math.max(1, lagNanos)));
+    }
+}

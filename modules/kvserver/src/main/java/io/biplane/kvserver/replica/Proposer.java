@@ -2,6 +2,7 @@ package io.biplane.kvserver.replica;
 
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.RangeState;
@@ -28,13 +29,15 @@ final class Proposer {
 
     private final ReplicaContext context;
     private final RaftDriver group;
+    private final Closer closer;
     private final Proposals proposals;
     /** Goes out behind the next command; empty but for {@link BuggifyPoint#PROPOSAL_OVERTAKEN}. */
     private Optional<Held> overtaken = Optional.empty();
 
     private record Held(ReplicatedCommand command, long untilNanos) {}
 
-    Proposer(ReplicaContext context, RaftDriver group) {
+    Proposer(ReplicaContext context, RaftDriver group, Closer closer) {
+        this.closer = closer;
         this.context = context;
         this.group = group;
         this.proposals = new Proposals(
@@ -49,7 +52,10 @@ final class Proposer {
                 state.applied().leaseIndex(),
                 effect,
                 trigger,
-                new Proposals.Proposing(waiter, context.nowNanos()));
+                new Proposals.Proposing(
+                        waiter,
+                        context.nowNanos(),
+                        trigger.hasLeaseIndex() ? closer.close() : Timestamp.ZERO));
         boolean waits = trigger.hasLeaseIndex() && Buggify.at(BuggifyPoint.PROPOSAL_OVERTAKEN);
         if (!waits) {
             submit(command);

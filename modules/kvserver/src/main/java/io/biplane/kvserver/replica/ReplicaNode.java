@@ -7,6 +7,7 @@ import io.biplane.base.id.RangeId;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.identity.ProcessIds;
+import io.biplane.kvserver.closed.ReceivedUpdates;
 import io.biplane.kvserver.command.Outgoing;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.storage.engine.Engine;
@@ -21,6 +22,7 @@ import java.util.function.Predicate;
  * @param services its machine
  * @param engine its store; each replica touches only its own span and records
  * @param spans which replica owns which keys of the engine
+ * @param closed what the side transport has delivered
  * @param views what replicas read without messages
  * @param settings what does not change
  * @param ports whom replicas talk to
@@ -30,6 +32,7 @@ public record ReplicaNode(
         HostServices services,
         Engine engine,
         StoreSpans spans,
+        ReceivedUpdates closed,
         NodeViews views,
         ReplicaSettings settings,
         Ports ports) {

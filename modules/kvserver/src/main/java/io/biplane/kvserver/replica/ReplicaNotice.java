@@ -8,6 +8,7 @@ import io.biplane.base.key.Span;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kvserver.closed.ClosingRange;
 
 /** What a replica tells its store. */
 public sealed interface ReplicaNotice {
@@ -45,6 +46,10 @@ public sealed interface ReplicaNotice {
      */
     @TraceName("replica-notice.gone")
     record Gone(RangeId range, long nextReplicaId) implements ReplicaNotice {}
+
+    /** The range closes timestamps. */
+    @TraceName("replica-notice.closing")
+    record Closing(RangeId range, ClosingRange replica) implements ReplicaNotice {}
 
     /** The replica needs a range id for a split. */
     @TraceName("replica-notice.range-id-wanted")

@@ -10,6 +10,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.kvserver.apply.RangeState;
+import io.biplane.kvserver.command.ProposalId;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.SupportView;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
@@ -79,6 +80,14 @@ public interface ReplicaObserver {
      * @param clock of the store's process; to be watched, not read
      */
     default void supports(NodeId node, SupportView view, HybridClock clock) {}
+
+    /** A leaseholder promises that the range accepts no further write at or below a time. */
+    default void closes(RangeId range, Timestamp closed) {}
+
+    /**
+     * A leaseholder has proposed an ingest of history, which may write below a closed timestamp.
+     */
+    default void ingestsHistory(RangeId range, ProposalId proposal) {}
 
     /** A leaseholder tells a client that its write at {@code index} has taken effect. */
     default void acknowledges(RangeId range, NodeId node, long index) {}

@@ -79,6 +79,8 @@ final class Requests {
     private final BatchEvaluator evaluator;
     private final GarbageCollection garbage;
     private final Collector collector;
+    private final Closer closer;
+    private final RangeFeeds feeds;
     private final Host host;
     /** Has {@link #onRead} called with a ticket in a turn of the replica. */
     private final LongConsumer read;
@@ -100,10 +102,13 @@ final class Requests {
             RaftDriver group,
             Leasing leasing,
             RangeSplitter splitter,
+            Closer closer,
             Host host,
             LongConsumer read,
             ActorRef<BatchAnswer> protections) {
         this.splitter = splitter;
+        this.closer = closer;
+        this.feeds = new RangeFeeds(context, closer);
         this.context = context;
         this.group = group;
         this.leasing = leasing;
@@ -145,6 +150,10 @@ final class Requests {
 
     Timestamp readSummary() {
         return evaluator.readSummary();
+    }
+
+    RangeFeeds feeds() {
+        return feeds;
     }
 
     boolean isIdle() {
@@ -278,6 +287,7 @@ final class Requests {
 
     private void release(long ticket) {
         replicating.remove(ticket);
+        closer.writes().untrack(ticket);
         List<Long> next = latches.release(ticket);
         granted.addAll(next);
         TxnId owner = owners.remove(ticket);
@@ -303,9 +313,22 @@ final class Requests {
             }
         }
         reached(ReplicaStage.EVALUATE, execute);
+        evaluator.closeUpTo(closer.closed());
+        if (execute.batch().requests().get(0) instanceof KvRequest.Feed feed) {
+            feeds.evaluate(execute, feed, state, host)
+                    .ifPresentOrElse(
+                            reply -> pay(
+                                    ticket,
+                                    execute,
+                                    new Evaluation(reply, Optional.empty(), Timestamp.ZERO)),
+                            () -> release(ticket));
+            return;
+        }
         if (execute.batch().requests().get(0) instanceof KvRequest.Admin admin) {
             context.services().charge(context.costs().writeNanos());
             replicating.put(ticket, context.nowNanos());
+            // The new range may accept writes above this time before the split is applied here.
+            closer.writes().track(ticket, clock().peek());
             splitter.evaluate(admin, readSummary(), latched(ticket, execute));
             return;
         }
@@ -321,6 +344,14 @@ final class Requests {
         if (context.services().isMeasuring()) {
             context.services().measured(new LeaseMeasurement.Served(context.range()));
         }
+        if (evaluation.effect().isPresent()) {
+            closer.writes().track(ticket, evaluation.at());
+        }
+        pay(ticket, execute, evaluation);
+    }
+
+    /** Charges an evaluation's CPU and disk time, then carries it out. */
+    private void pay(long ticket, Replica.Execute execute, Evaluation evaluation) {
         context.services()
                 .charge(context.costs().evaluationNanos(execute.batch(), evaluation.reply()));
         long missedBytes = context.engine().takeMissedBytes();
@@ -403,6 +434,10 @@ final class Requests {
             replicating.put(ticket, context.nowNanos());
             ProposalId proposal = host.propose(
                     evaluation.effect().get(), waiter(ticket, execute, evaluation.reply()));
+            if (execute.batch().requests().get(0) instanceof KvRequest.Ingest ingest
+                    && ingest.keepsTimestamps()) {
+                context.observer().ingestsHistory(context.range(), proposal);
+            }
             context.services()
                     .reached(
                             ReplicaStage.REPLICATE,
@@ -451,6 +486,17 @@ final class Requests {
             all.forEach(this::admit);
         }
         evaluateGranted();
+        resumeFeeds();
+    }
+
+    /** Continues the rangefeed requests that have waited for their pages. */
+    void resumeFeeds() {
+        if (!feeds.isEmpty()) {
+            feeds.takeDue(leasing.holds())
+                    .forEach(execute ->
+                            admit(new Parked(execute, context.nowNanos() + patienceNanos())));
+            evaluateGranted();
+        }
     }
 
     /** Refuses batches that have waited too long. */
@@ -488,7 +534,7 @@ final class Requests {
     }
 
     long deadlineNanos() {
-        long deadline = Long.MAX_VALUE;
+        long deadline = feeds.isEmpty() ? Long.MAX_VALUE : feeds.deadlineNanos();
         for (Parked each : parked) {
             deadline = Math.min(deadline, each.untilNanos());
         }
@@ -509,6 +555,7 @@ final class Requests {
         reading.values().forEach(each -> refuse(each.execute(), Optional.empty()));
         reading.clear();
         granted.clear();
+        feeds.takeDue(false).forEach(execute -> refuse(execute, Optional.empty()));
     }
 
     void refuse(Replica.Execute execute, Optional<NodeId> holder) {

@@ -12,6 +12,7 @@ import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.bootstrap.RangeSeed;
+import io.biplane.kvserver.closed.ReceivedUpdates;
 import io.biplane.kvserver.command.RangeRecords;
 import io.biplane.kvserver.log.LogActor;
 import io.biplane.kvserver.log.LogEraser;
@@ -73,6 +74,7 @@ final class Replicas {
                 setup.services(),
                 setup.engine(),
                 new StoreSpans(),
+                new ReceivedUpdates(),
                 setup.views(),
                 setup.settings(),
                 new ReplicaNode.Ports(
@@ -84,6 +86,10 @@ final class Replicas {
                         setup.ports().liveness(),
                         setup.observer()));
         setup.observer().storeStarted(setup.self());
+    }
+
+    ReceivedUpdates closedTimestamps() {
+        return node.closed();
     }
 
     Map<RangeId, Hosted> byRange() {

@@ -19,8 +19,10 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.clock.ClockDoor;
+import io.biplane.kv.config.ClosedTimestampSettings;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.closed.ClosedUpdate;
 import io.biplane.kvserver.evaluate.ProtectionLookup;
 import io.biplane.kvserver.lease.LeaseCore;
 import io.biplane.kvserver.log.DiskFailure;
@@ -96,6 +98,14 @@ public final class Store extends AbstractBehavior<Store.Command> {
     @TraceName("store.received")
     private record Received(RaftEnvelope envelope) implements Command {}
 
+    @TraceName("store.closed-timestamps-received")
+    private record ClosedReceived(ClosedUpdate update) implements Command {}
+
+    @TraceName("store.side-transport-interval-changed")
+    private enum SideTransportIntervalChanged implements Command {
+        INSTANCE
+    }
+
     @TraceName("store.snapshot-arrived")
     private record SnapshotArrived(SnapshotTransfers.Arrived snapshot) implements Command {}
 
@@ -159,6 +169,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
     private final Relocations relocations;
     private final Drain drain;
     private final Splits splits;
+    private final SideTransport sideTransport;
     /** All that falls due by time, in the order in which what is due at one instant is run. */
     private final List<StoreQueue> queues;
     /** When the one timer fires; {@code Long.MAX_VALUE} when it is not set. */
@@ -190,8 +201,16 @@ public final class Store extends AbstractBehavior<Store.Command> {
         this.relocations = new Relocations(setup, replicas, allocation, replicateQueue);
         this.drain = new Drain(setup, replicas);
         this.splits = new Splits(context, setup, replicas, transport, addressing);
+        this.sideTransport = new SideTransport(setup, replicas);
         this.queues = List.of(
-                deadlines, peers, replicateQueue, rebalancer, relocations, drain, addressing);
+                deadlines,
+                peers,
+                replicateQueue,
+                rebalancer,
+                relocations,
+                drain,
+                addressing,
+                sideTransport);
     }
 
     private ActorRef<SnapshotTransfers.Command> snapshots(ActorContext<Command> context) {
@@ -228,6 +247,17 @@ public final class Store extends AbstractBehavior<Store.Command> {
                 self.tell(new Received(envelope));
             }
         });
+        setup.services()
+                .transport()
+                .route(
+                        SideTransport.SERVICE,
+                        ClosedUpdate.class,
+                        update -> self.tell(new ClosedReceived(update)));
+        setup.views()
+                .settings()
+                .onChange(
+                        ClosedTimestampSettings.SIDE_TRANSPORT_INTERVAL,
+                        interval -> self.tell(SideTransportIntervalChanged.INSTANCE));
         tellOfPeers(self);
         setup.views().version().onChange(version -> self.tell(LeaseKindsChanged.INSTANCE));
         setup.views()
@@ -289,6 +319,8 @@ public final class Store extends AbstractBehavior<Store.Command> {
         return ReceiveByClass.<Command>builder()
                 .onMessage(FromReplica.class, this::onNotice)
                 .onMessage(Received.class, this::onReceived)
+                .onMessage(ClosedReceived.class, this::onClosedReceived)
+                .onMessageEquals(SideTransportIntervalChanged.INSTANCE, this::wakeSideTransport)
                 .onMessage(SnapshotArrived.class, this::onSnapshotArrived)
                 .onMessageEquals(Flush.INSTANCE, this::onFlush)
                 .onMessageEquals(Alarm.INSTANCE, this::onAlarm)
@@ -352,6 +384,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
         } else if (notice instanceof ReplicaNotice.Available available) {
             replicas.announce(available.descriptor());
             splits.onSettled(available.range());
+        } else if (notice instanceof ReplicaNotice.Closing closing) {
+            sideTransport.add(closing.range(), closing.replica());
+            wakeSideTransport();
         } else if (notice instanceof ReplicaNotice.RangeIdWanted) {
             splits.allocateId(notice.range());
         } else if (notice instanceof ReplicaNotice.ProtectionsWanted wanted) {
@@ -367,6 +402,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
         } else if (notice instanceof ReplicaNotice.Gone gone) {
             deadlines.set(gone.range(), Long.MAX_VALUE);
             addressing.release(gone.range());
+            sideTransport.remove(gone.range());
             splits.onSettled(gone.range());
             replicas.onGone(gone.range(), gone.nextReplicaId());
             replicateQueue.onEnded(gone.range(), true, now());
@@ -400,6 +436,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
             setAlarm();
         }
         replicas.onStatus(status);
+        if (status.holdsLease() && !sideTransport.isEmpty()) {
+            wakeSideTransport();
+        }
         if (status.holdsLease() && status.descriptor().isPresent()) {
             addressing.update(status.descriptor().get());
             SplitQueue.offer(getContext(), setup, status.descriptor().get());
@@ -432,6 +471,17 @@ public final class Store extends AbstractBehavior<Store.Command> {
             return this; // lost, as on the way: Raft asks and tells again
         }
         transport.deliver(envelope, replicas);
+        return this;
+    }
+
+    private Behavior<Command> onClosedReceived(ClosedReceived received) {
+        sideTransport.onUpdate(received.update());
+        return this;
+    }
+
+    private Behavior<Command> wakeSideTransport() {
+        sideTransport.wake(now());
+        setAlarm();
         return this;
     }
 

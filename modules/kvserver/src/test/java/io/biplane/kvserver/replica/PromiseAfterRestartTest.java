@@ -22,6 +22,7 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.bootstrap.BootstrapPlan;
+import io.biplane.kvserver.closed.ReceivedUpdates;
 import io.biplane.kvserver.command.AppliedState;
 import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.kvserver.gossip.StoreCapacities;
@@ -146,6 +147,7 @@ class PromiseAfterRestartTest {
                         services,
                         engine,
                         new StoreSpans(),
+                        new ReceivedUpdates(),
                         views,
                         ReplicaSettings.of(
                                 config, KvCostModel.defaults(), PlacementDefaults.STANDARD),

@@ -102,6 +102,7 @@ class TenantAuthorizerTest {
         Span span = new Span(first, last.next());
         return List.of(
                 new KvRequest.Export(span, Timestamp.ZERO, true, 1),
+                new KvRequest.Feed(span, Timestamp.ZERO, Optional.empty()),
                 new KvRequest.Ingest(List.of(deleted(first), deleted(last)), false),
                 new KvRequest.Clear(span, Timestamp.ZERO, false));
     }

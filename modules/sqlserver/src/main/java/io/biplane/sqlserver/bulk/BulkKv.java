@@ -9,6 +9,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.feed.Frontier;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.error.SqlError;
@@ -96,6 +97,11 @@ public final class BulkKv {
                 .flatMap(rest -> rest.isPresent()
                         ? exportFrom(rest.get(), window, consumer)
                         : Promise.ready(true));
+    }
+
+    /** Opens a rangefeed that delivers the versions of each span above the span's own time. */
+    public RangeFeed feed(List<Frontier.Entry> spans, RangeFeed.Sleeper timers) {
+        return new RangeFeed(kv, timers, spans);
     }
 
     public Promise<Long> fingerprint(Span span, Window window, Fingerprint.Mode mode) {

@@ -4,6 +4,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.bulk.RangeFeed;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -15,7 +16,7 @@ import java.util.function.LongFunction;
 
 /** One actor's timers, as promises. The actor passes each of their messages to {@link #onWake}. */
 @NullMarked
-public final class Timers {
+public final class Timers implements RangeFeed.Sleeper {
     private final BiConsumer<Long, Duration> start;
     private final TreeMap<Long, Promise<Boolean>> sleeping = new TreeMap<>();
     private long lastId;
@@ -31,6 +32,7 @@ public final class Timers {
     }
 
     /** Completes on the actor after {@code delay}. */
+    @Override
     public Promise<Boolean> sleep(Duration delay) {
         Promise<Boolean> woken = Promise.pending();
         sleeping.put(++lastId, woken);

@@ -101,6 +101,7 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 new KvRequest.Ingest(
                         List.of(new KeyVersion(key, Timestamp.ZERO, Optional.of(VALUE))), false),
                 new KvRequest.Clear(Span.of(key), Timestamp.ZERO, false),
+                new KvRequest.Feed(Span.of(key), Timestamp.ZERO, Optional.empty()),
                 new KvRequest.RangeStats(key),
                 new KvRequest.Split(key, Timestamp.MAX),
                 new KvRequest.Unsplit(key),
@@ -126,6 +127,8 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
         all.add(foreign("a Refresh " + where, new KvRequest.Refresh(span, Timestamp.ZERO)));
         all.add(foreign(
                 "an Export " + where, new KvRequest.Export(span, Timestamp.ZERO, true, ROWS)));
+        all.add(foreign(
+                "a Feed " + where, new KvRequest.Feed(span, Timestamp.ZERO, Optional.empty())));
         all.add(foreign("a Clear " + where, new KvRequest.Clear(span, Timestamp.ZERO, false)));
     }
 

@@ -1,0 +1,128 @@
+package io.biplane.kvserver.replica;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.kvserver.apply.ApplyOutcome;
+import io.biplane.kvserver.closed.ClosedUpdate;
+import io.biplane.kvserver.closed.ClosingRange;
+import io.biplane.kvserver.closed.WriteTracker;
+import io.biplane.kvserver.command.AppliedState;
+import io.biplane.kvserver.proposal.Proposals;
+import io.biplane.storage.engine.WriteBatch;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Optional;
+
+/**
+ * The closed timestamp of one replica. A range starts closing timestamps when a request first needs
+ * one. From then on its applied state holds one, so it continues under later leases and in both
+ * halves of a split.
+ *
+ * <p>A timestamp is closed only under a valid lease and never above the clock. Like a read, it
+ * therefore lies below the start of the next lease.
+ */
+@NullMarked
+final class Closer implements ClosingRange {
+    private final ReplicaContext context;
+    private final RaftDriver group;
+    private final Leasing leasing;
+    private final WriteTracker writes = new WriteTracker();
+
+    /** The highest timestamp that this process has closed as the leaseholder. */
+    private Timestamp closedHere = Timestamp.ZERO;
+
+    /** Whether the command that starts the closing is in flight. */
+    private boolean isStarting;
+
+    /** Whether the store's side transport knows this replica. */
+    private boolean isAnnounced;
+
+    Closer(ReplicaContext context, RaftDriver group, Leasing leasing) {
+        this.context = context;
+        this.group = group;
+        this.leasing = leasing;
+    }
+
+    WriteTracker writes() {
+        return writes;
+    }
+
+    boolean isClosing() {
+        return isStarting || !applied().closed().isZero();
+    }
+
+    /** Makes the range close timestamps, unless it does. The lease must be valid. */
+    void start(Requests.Host host) {
+        if (isClosing()) {
+            return;
+        }
+        isStarting = true;
+        host.propose(WriteBatch.EMPTY, new Proposals.Waiter() {
+            @Override
+            public void onEffect(long index) {
+                isStarting = false;
+            }
+
+            @Override
+            public void onNoEffect(ApplyOutcome outcome) {
+                isStarting = false;
+            }
+
+            @Override
+            public void onUnknown() {
+                isStarting = false;
+            }
+        });
+    }
+
+    /** Registers with the side transport once the applied state has a closed timestamp. */
+    void announce() {
+        if (!isAnnounced && !applied().closed().isZero()) {
+            isAnnounced = true;
+            context.node().ports().store().tell(new ReplicaNotice.Closing(context.range(), this));
+        }
+    }
+
+    /** This replica holds every version at or below the result, and accepts no write there. */
+    Timestamp closed() {
+        AppliedState applied = applied();
+        return applied.closed().isZero()
+                ? closedHere
+                : closedHere
+                        .max(applied.closed())
+                        .max(context.node().closed().closed(context.range(), applied.leaseIndex()));
+    }
+
+    /** The closed timestamp for a command; zero while the range does not close timestamps. */
+    Timestamp close() {
+        if (isClosing() && mayClose()) {
+            closeUpTo(context.node().views().closedTimestampTarget());
+        }
+        return closedHere;
+    }
+
+    @Override
+    public Optional<ClosedUpdate.Position> closeIdle(Timestamp target) {
+        if (!mayClose()) {
+            return Optional.empty();
+        }
+        closeUpTo(target);
+        return target.isAfter(closedHere)
+                ? Optional.empty()
+                : Optional.of(
+                        new ClosedUpdate.Position(context.range(), applied().leaseIndex()));
+    }
+
+    private boolean mayClose() {
+        return leasing.maySatisfy() && !group.isInstalling();
+    }
+
+    private void closeUpTo(Timestamp target) {
+        closedHere = closedHere.max(writes.closable(target));
+        context.observer().closes(context.range(), closedHere);
+    }
+
+    private AppliedState applied() {
+        return group.state().orElseThrow().applied();
+    }
+}
