@@ -13,6 +13,7 @@ import io.biplane.runner.topology.Conflicts;
 import io.biplane.runner.topology.Survival;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
+import io.biplane.scenario.source.Problem;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +65,11 @@ public final class BiplaneEngine implements ScenarioEngine {
         return results.size() < scenarios.size()
                 ? new RunResult(request.header(), results, RunVerdict.INTERRUPTED)
                 : RunResult.of(request.header(), results);
+    }
+
+    @Override
+    public List<Problem> problems(Scenario scenario) {
+        return StepStatements.problems(scenario);
     }
 
     @Override

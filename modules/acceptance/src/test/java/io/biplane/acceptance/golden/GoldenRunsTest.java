@@ -47,9 +47,9 @@ class GoldenRunsTest {
 
     /** All are begun before the first is waited for. */
     private static Stream<DynamicTest> begun(Predicate<RunFile> isWanted) {
-        String only = System.getProperty("golden.only", "");
+        List<String> only = List.of(System.getProperty("golden.only", "").split(","));
         return RunFile.all().stream()
-                .filter(file -> file.name().startsWith(only))
+                .filter(file -> only.stream().anyMatch(file.name()::startsWith))
                 .filter(isWanted)
                 .map(file -> {
                     Future<String> run = THREADS.submit(() -> RunPlayer.play(file, folder));

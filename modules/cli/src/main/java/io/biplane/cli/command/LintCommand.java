@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** {@code biplane lint}: checks scenario files and shows every mistake at once. */
@@ -103,8 +104,13 @@ final class LintCommand implements Callable<Integer> {
     /** Only the choice that a seed draws is held against the cluster, so further seeds draw. */
     private ScenarioFile load(Path path) throws InvalidScenario {
         ScenarioFile file = scenarioFlags.load(path, environment);
+        Set<Problem> found = new TreeSet<>(Problem.IN_FILE_ORDER);
         for (Scenario scenario : file.scenarios(file.seed())) {
             HeapCheck.check(scenario, Runtime.getRuntime().maxMemory());
+            found.addAll(environment.engine().get().problems(scenario));
+        }
+        if (!found.isEmpty()) {
+            throw new InvalidScenario(List.copyOf(found));
         }
         int others = file.hasChoices() ? OTHER_SEEDS : 0;
         for (long seed = 1; seed <= others; seed++) {

@@ -43,6 +43,7 @@ import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.job.GcJob;
+import io.biplane.sqlserver.job.MigrationJob;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.sqlserver.port.PostgresPort;
 import io.biplane.sqlserver.tenant.TenantServerSetup;
@@ -260,7 +261,7 @@ final class NodeParts {
                 new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
                 SqlCostModel.defaults(),
                 services,
-                List.of(new BackupJob(), new RestoreJob(), new GcJob()));
+                List.of(new BackupJob(), new RestoreJob(), new GcJob(), new MigrationJob()));
     }
 
     /** A tenant server's way to the ranges: through the wall, in its own name only. */

@@ -5,6 +5,7 @@ import io.biplane.kernel.sim.RunStopped;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Note;
+import io.biplane.scenario.source.Problem;
 
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,11 @@ public interface ScenarioEngine {
      * topology does not survive. An engine that knows nothing of the kind has none.
      */
     default List<Note> notes(Scenario scenario) {
+        return List.of();
+    }
+
+    /** Mistakes that only the engine can find without a run, such as SQL that does not parse. */
+    default List<Problem> problems(Scenario scenario) {
         return List.of();
     }
 

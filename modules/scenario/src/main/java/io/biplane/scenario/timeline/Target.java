@@ -78,6 +78,7 @@ public sealed interface Target {
     /** The jobs whose coordinator can be a target, named as SHOW JOBS names their types. */
     enum JobKind {
         BACKUP,
+        MIGRATION,
         RESTORE
     }
 

@@ -9,8 +9,7 @@
  * storage version &ge; virtual cluster's version, and none is more than what one upgrade can bridge
  * behind the other.
  *
- * <p>Leaves out: patch releases, which need no finalization; migrations' work, as no stored format
- * differs between versions.
+ * <p>Leaves out: patch releases, which need no finalization.
  *
  * <p>Thread and time: pure functions; no time.
  *

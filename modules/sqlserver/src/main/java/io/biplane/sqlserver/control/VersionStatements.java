@@ -121,6 +121,7 @@ public final class VersionStatements {
                 .flatMap(fenced ->
                         context.coordinator().ask(new CoordinatorPort.RaiseStorageVersion(to)))
                 .map(Transactions::done)
+                .flatMap(raised -> Migrations.run(context, from, to))
                 .flatMap(done -> write(context, from, to))
                 .flatMap(done -> published(context));
     }
@@ -169,8 +170,19 @@ public final class VersionStatements {
                 })
                 .map(Transactions::done)
                 .flatMap(reached -> fence(context, from, to))
-                .flatMap(fenced -> write(context, from, to))
+                .flatMap(fenced -> Migrations.run(context, from, to))
+                .flatMap(migrated -> write(context, from, to))
                 .flatMap(done -> published(context));
+    }
+
+    /** Why a finalization cannot go on: a node of the virtual cluster that does not answer. */
+    public static Promise<Optional<String>> obstacle(ControlContext context, ClusterVersion to) {
+        if (context.server().tenant().isSystem()) {
+            return context.coordinator().ask(new CoordinatorPort.ValidateStorageVersion(to));
+        }
+        return Transactions.run(context.kv(), transaction -> instances(context, transaction))
+                .flatMap(binaries -> context.coordinator()
+                        .ask(new CoordinatorPort.ReachServers(List.copyOf(binaries.keySet()))));
     }
 
     /** Binaries of the virtual cluster's SQL servers whose sessions have not expired, by node. */

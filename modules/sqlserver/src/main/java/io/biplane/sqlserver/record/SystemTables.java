@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.record;
 
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
@@ -50,11 +51,15 @@ public final class SystemTables {
                 prefix(owner), SETTINGS, List.of(SqlType.STRING), List.of(name));
     }
 
-    /**
-     * {@code system.migrations}, its only row: the version that a finalization has begun to reach.
-     */
+    /** {@code system.migrations}, row 0: the version that a finalization has begun to reach. */
     public static Key fence(TenantId owner) {
         return KeyEncoding.int8PrimaryKey(prefix(owner), MIGRATIONS, 0);
+    }
+
+    /** {@code system.migrations}: the row that names the job of one step towards a version. */
+    public static Key migration(TenantId owner, ClusterVersion to, int step) {
+        long id = (to.year() * 100L + to.release()) * 1_000 + step;
+        return KeyEncoding.int8PrimaryKey(prefix(owner), MIGRATIONS, id);
     }
 
     /** {@code system.tenant_settings}, all rows. */
