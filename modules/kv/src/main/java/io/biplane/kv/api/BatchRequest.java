@@ -20,6 +20,8 @@ import java.util.List;
  * @param deadline writes take effect below it, or are answered by
  *     {@link BatchReply.DeadlineExceeded}; {@link Timestamp#MAX} for none. Source: CockroachDB
  *     {@code EndTxnRequest.Deadline}
+ * @param epoch the fencing token of a virtual cluster's write, or of a request that rewrites its
+ *     history; see {@link KvRequest.Fence}
  */
 public record BatchRequest(
         TenantId tenant,
@@ -27,7 +29,8 @@ public record BatchRequest(
         Timestamp readAt,
         Timestamp uncertainTo,
         List<KvRequest> requests,
-        Timestamp deadline) {
+        Timestamp deadline,
+        long epoch) {
     public BatchRequest {
         requests = List.copyOf(requests);
         if (requests.isEmpty()) {
@@ -39,7 +42,18 @@ public record BatchRequest(
         }
     }
 
-    /** A batch without a deadline. */
+    /** A batch of the first epoch. */
+    public BatchRequest(
+            TenantId tenant,
+            TxnId txn,
+            Timestamp readAt,
+            Timestamp uncertainTo,
+            List<KvRequest> requests,
+            Timestamp deadline) {
+        this(tenant, txn, readAt, uncertainTo, requests, deadline, 0);
+    }
+
+    /** A batch of the first epoch without a deadline. */
     public BatchRequest(
             TenantId tenant,
             TxnId txn,
@@ -47,6 +61,10 @@ public record BatchRequest(
             Timestamp uncertainTo,
             List<KvRequest> requests) {
         this(tenant, txn, readAt, uncertainTo, requests, Timestamp.MAX);
+    }
+
+    public BatchRequest withEpoch(long token) {
+        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, token);
     }
 
     /** Whether any request writes. */

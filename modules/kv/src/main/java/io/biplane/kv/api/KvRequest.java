@@ -145,6 +145,28 @@ public sealed interface KvRequest {
      */
     record Feed(Span span, Timestamp after, Optional<TxnId> cursor) implements Paged {}
 
+    /**
+     * Removes the versions in a span above {@code to}, so that reads of any later time see the rows
+     * of that time. Answered by {@link KvResponse.Progress}. Source: CockroachDB
+     * {@code RevertRange}.
+     */
+    record Revert(Span span, Timestamp to) implements Paged {}
+
+    /**
+     * Makes the ranges of a virtual cluster's span reject batches with a lower
+     * {@link BatchRequest#epoch}. A fence is never lowered. Answered by
+     * {@link KvResponse.Progress}, once the earlier writes have been applied.
+     */
+    record Fence(Span span, long epoch) implements Paged {
+        /** Starts the message with which a range rejects a late rewrite of history. */
+        public static final String REFUSAL = "the range is fenced at epoch ";
+    }
+
+    /** Whether it changes what a read of the past returns. */
+    default boolean rewritesHistory() {
+        return this instanceof Revert || this instanceof Ingest ingest && ingest.keepsTimestamps();
+    }
+
     /** The keys that one range must hold to evaluate the request. */
     default Span routedSpan() {
         return this instanceof Paged ? Span.of(span().start()) : span();

@@ -25,6 +25,12 @@ final class KvRequestSpans {
         if (request instanceof KvRequest.Clear clear) {
             return clear.span();
         }
+        if (request instanceof KvRequest.Revert revert) {
+            return revert.span();
+        }
+        if (request instanceof KvRequest.Fence fence) {
+            return fence.span();
+        }
         if (request instanceof KvRequest.Ingest ingest) {
             List<KeyVersion> versions = ingest.versions();
             return new Span(

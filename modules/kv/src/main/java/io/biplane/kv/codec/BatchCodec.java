@@ -37,6 +37,13 @@ public final class BatchCodec {
     private static final int INGEST = 15;
     private static final int CLEAR = 16;
     private static final int FEED = 30;
+    private static final int REVERT = 17;
+    private static final int FENCE = 18;
+
+    /** Flags for the optional fields at the end of a batch. */
+    private static final int HAS_DEADLINE = 1;
+
+    private static final int HAS_EPOCH = 2;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -53,9 +60,12 @@ public final class BatchCodec {
             out.endSection(start);
         }
         boolean hasDeadline = !batch.deadline().equals(Timestamp.MAX);
-        out.bool(hasDeadline);
+        out.u8((hasDeadline ? HAS_DEADLINE : 0) | (batch.epoch() > 0 ? HAS_EPOCH : 0));
         if (hasDeadline) {
             out.timestamp(batch.deadline());
+        }
+        if (batch.epoch() > 0) {
+            out.varint(batch.epoch());
         }
     }
 
@@ -108,6 +118,12 @@ public final class BatchCodec {
         } else if (request instanceof KvRequest.Clear clear) {
             write(out.u8(CLEAR), clear.span());
             out.timestamp(clear.collectedUpTo()).bool(clear.raisesThreshold());
+        } else if (request instanceof KvRequest.Revert revert) {
+            write(out.u8(REVERT), revert.span());
+            out.timestamp(revert.to());
+        } else if (request instanceof KvRequest.Fence fence) {
+            write(out.u8(FENCE), fence.span());
+            out.varint(fence.epoch());
         } else {
             throw InvariantViolation.noCase(request);
         }
@@ -138,8 +154,13 @@ public final class BatchCodec {
             requests.add(readRequest(in));
             in.endSection(outer);
         }
-        Timestamp deadline = in.bool() ? in.timestamp() : Timestamp.MAX;
-        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline);
+        int flags = in.u8();
+        if (flags > (HAS_DEADLINE | HAS_EPOCH)) {
+            throw new CorruptDataException(Reason.MALFORMED, "unknown batch flags " + flags);
+        }
+        Timestamp deadline = (flags & HAS_DEADLINE) != 0 ? in.timestamp() : Timestamp.MAX;
+        long epoch = (flags & HAS_EPOCH) != 0 ? in.varint() : 0;
+        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, epoch);
     }
 
     private static KvRequest readRequest(ByteReader in) {
@@ -171,6 +192,8 @@ public final class BatchCodec {
                 new KvRequest.Export(readSpan(in), in.timestamp(), in.bool(), in.varint32());
             case INGEST -> new KvRequest.Ingest(VersionsCodec.read(in), in.bool());
             case CLEAR -> new KvRequest.Clear(readSpan(in), in.timestamp(), in.bool());
+            case REVERT -> new KvRequest.Revert(readSpan(in), in.timestamp());
+            case FENCE -> new KvRequest.Fence(readSpan(in), in.varint());
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no request of kind " + kind);
         };

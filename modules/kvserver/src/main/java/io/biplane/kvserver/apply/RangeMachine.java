@@ -185,6 +185,8 @@ public final class RangeMachine {
         for (WriteOperation operation : batch.operations()) {
             if (operation instanceof WriteOperation.Put put
                             && !span.contains(put.version().key())
+                    || operation instanceof WriteOperation.Remove remove
+                            && !span.contains(remove.key())
                     || operation instanceof WriteOperation.CollectGarbage garbage
                             && !span.contains(garbage.span())
                     || operation instanceof WriteOperation.Clear clear

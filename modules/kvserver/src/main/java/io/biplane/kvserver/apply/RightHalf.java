@@ -7,6 +7,7 @@ import io.biplane.kvserver.bootstrap.BootstrapPlan;
 import io.biplane.kvserver.command.AppliedState;
 import io.biplane.kvserver.command.RangeRecords;
 import io.biplane.kvserver.command.Trigger;
+import io.biplane.kvserver.evaluate.Fences;
 import io.biplane.kvserver.evaluate.ReplayRecords;
 import io.biplane.kvserver.member.Members;
 import io.biplane.storage.engine.Engine;
@@ -52,6 +53,7 @@ final class RightHalf {
         new RangeState(initial, right, Optional.of(split.rightLease()), left.gcThreshold())
                 .store(batch, format);
         ReplayRecords.copy(engine, split.left().id(), right.id(), batch);
+        new Fences(engine, split.left().id()).copyTo(right.id(), right.span().start(), batch);
     }
 
     private static boolean isStillMember(Engine engine, NodeId self, RangeDescriptor right) {

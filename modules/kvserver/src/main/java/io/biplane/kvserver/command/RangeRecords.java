@@ -3,6 +3,7 @@ package io.biplane.kvserver.command;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.storage.engine.Engine;
@@ -45,6 +46,11 @@ public final class RangeRecords {
     /** Holds the descriptor. */
     public static Key descriptor(RangeId range) {
         return key(range, 'd');
+    }
+
+    /** Holds the fence of a virtual cluster's keys; absent until they have been fenced. */
+    public static Key fence(RangeId range, TenantId owner) {
+        return key(range, 'f').append(new ByteWriter(8).i64(owner.value()).toBytes());
     }
 
     /** Holds the GC threshold; absent until garbage has been collected. */

@@ -23,6 +23,7 @@ import java.util.function.LongSupplier;
 public final class BatchEvaluator {
     private final Engine engine;
     private final ReplayRecords records;
+    private final Fences fences;
     private final TimestampCache cache;
     private final GarbageCollection garbage;
     private final Function<Timestamp, Optional<BatchReply>> refusal;
@@ -48,6 +49,7 @@ public final class BatchEvaluator {
         this.garbage = garbage;
         this.refusal = refusal;
         this.records = new ReplayRecords(engine, range, keepNanos);
+        this.fences = new Fences(engine, range);
         this.cache = new TimestampCache(Timestamp.ZERO);
     }
 
@@ -115,7 +117,7 @@ public final class BatchEvaluator {
             return new Evaluation(first.get(), Optional.empty(), first.get().at());
         }
         Timestamp at = now.max(cache.highest(page.span()).next()).max(page.newestTimestamp());
-        Optional<BatchReply> failure = refusal.apply(at);
+        Optional<BatchReply> failure = fences.refusal(batch).or(() -> refusal.apply(at));
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
         }
@@ -127,6 +129,11 @@ public final class BatchEvaluator {
         KvRequest request = batch.requests().get(0);
         if (request instanceof KvRequest.Ingest ingest) {
             failure = page.ingest(ingest, at, effect);
+        } else if (request instanceof KvRequest.Fence fence) {
+            fences.raise(fence, effect);
+        } else if (request instanceof KvRequest.Revert revert) {
+            failure = garbage.refusal(revert.to());
+            progress = page.revert(revert, effect);
         } else if (request instanceof KvRequest.Clear clear) {
             if (clear.collectedUpTo().isAfter(garbage.threshold())) {
                 KvResponse notYet =
@@ -172,6 +179,11 @@ public final class BatchEvaluator {
         }
         if (before.isPresent()) {
             return new Evaluation(before.get(), Optional.empty(), before.get().at());
+        }
+        // After the replay record: a write that took effect before the fence keeps its answer.
+        Optional<BatchReply> fenced = fences.refusal(batch);
+        if (fenced.isPresent()) {
+            return Evaluation.failed(fenced.get());
         }
         if (!batch.deadline().isAfter(writeAt)) {
             return Evaluation.failed(new BatchReply.DeadlineExceeded(writeAt));

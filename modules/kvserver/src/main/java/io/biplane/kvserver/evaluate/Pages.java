@@ -23,12 +23,16 @@ import java.util.Optional;
 /**
  * Evaluates one page of a {@link KvRequest.Paged} request: the part that lies in one range.
  *
- * <p>Source: CockroachDB's {@code Export}, {@code AddSSTable} and {@code ClearRange} commands.
+ * <p>Source: CockroachDB's {@code Export}, {@code AddSSTable}, {@code RevertRange} and
+ * {@code ClearRange} commands.
  */
 @NullMarked
 final class Pages {
     /** Keys that one page of an export examines. Our choice: 2 ms of the replica's time. */
     private static final int EXPORT_KEYS_MAX = 2_000;
+
+    /** Our choice: the size of a page of an export. */
+    private static final ScanLimits REVERT_PAGE = new ScanLimits(EXPORT_KEYS_MAX, 128 * 1024);
 
     private final Engine engine;
     private final KvRequest.Paged request;
@@ -81,6 +85,13 @@ final class Pages {
                 .filter(version -> !version.tombstone())
                 .forEach(version -> effect.delete(version.key(), at));
         return new KvResponse.Progress(newest.resume().or(() -> beyond));
+    }
+
+    /** Adds the removal of a page of versions to {@code effect}. */
+    KvResponse.Progress revert(KvRequest.Revert revert, WriteBatch.Builder effect) {
+        Changes later = engine.changes(span, revert.to(), Timestamp.MAX, true, REVERT_PAGE);
+        later.versions().forEach(version -> effect.remove(version.key(), version.at()));
+        return new KvResponse.Progress(later.resume().or(() -> beyond));
     }
 
     /** The highest timestamp that the request brings with it, or zero. */

@@ -48,6 +48,10 @@ public final class TenantAuthorizer {
                 // Versions in the past would be missed by an incremental backup.
                 return Optional.of("request [AddSSTable] at past timestamps not permitted");
             }
+            if (request instanceof KvRequest.Revert || request instanceof KvRequest.Fence) {
+                return Optional.of(
+                        "request [" + request.getClass().getSimpleName() + "] not permitted");
+            }
             Span span = request.span();
             if (!own.contains(span) && !isOwnAddressing(tenant, request, span)) {
                 return Optional.of("requested key span "

@@ -114,9 +114,17 @@ class TenantAuthorizerTest {
     @Test
     void a_paged_request_must_lie_in_the_tenant_and_leave_its_past_alone() {
         Key inside = TenantKeys.table(THREE, 104);
-        assertThat(pagedRequestsOn(inside, inside.next()))
+        List<KvRequest> permitted = pagedRequestsOn(inside, inside.next());
+        List<KvRequest> systemOnly = List.of(
+                new KvRequest.Revert(Span.of(inside), Timestamp.of(1)),
+                new KvRequest.Fence(Span.of(inside), 1));
+        assertThat(permitted)
                 .allMatch(request ->
-                        TenantAuthorizer.refusal(batch(THREE, request), SERVED).isEmpty())
+                        TenantAuthorizer.refusal(batch(THREE, request), SERVED).isEmpty());
+        assertThat(systemOnly)
+                .allMatch(request ->
+                        TenantAuthorizer.refusal(batch(THREE, request), SERVED).isPresent());
+        assertThat(Stream.concat(permitted.stream(), systemOnly.stream()))
                 .<Class<?>>map(KvRequest::getClass)
                 .containsExactlyInAnyOrderElementsOf(
                         recordsOf(KvRequest.Paged.class).toList());

@@ -220,6 +220,7 @@ final class NodeParts {
     private KvPort.Setup systemPort() {
         return new KvPort.Setup(
                 TenantId.SYSTEM,
+                0,
                 kv.systemClient(),
                 kv.views().clock(),
                 maxOffsetNanos(),

@@ -20,10 +20,11 @@ import io.biplane.sqlserver.transaction.KvPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Exports, ingests and clears spans of any number of ranges, a page at a time. The system cluster
- * may name any span, and a virtual cluster only its own.
+ * Exports, ingests, reverts and clears spans of any number of ranges, a page at a time. The system
+ * cluster may name any span, and a virtual cluster only its own.
  */
 public final class BulkKv {
     /** A page that keeps a replica busy for about a millisecond. Our choice. */
@@ -75,14 +76,15 @@ public final class BulkKv {
     public Promise<Page> exportPage(Span span, Window window, int maxBytes) {
         KvRequest export =
                 new KvRequest.Export(span, window.after(), window.allRevisions(), maxBytes);
-        return send(export, window.upTo(), 1).map(response -> {
-            KvResponse.Versions page = (KvResponse.Versions) response;
-            return new Page(
-                    page.versions(),
-                    new Span(span.start(), page.resume().orElse(span.end())),
-                    page.resume().map(key -> new Span(key, span.end())),
-                    page.gcThreshold());
-        });
+        return send(() -> kv.send(List.of(export), window.upTo(), window.upTo()), 1)
+                .map(response -> {
+                    KvResponse.Versions page = (KvResponse.Versions) response;
+                    return new Page(
+                            page.versions(),
+                            new Span(span.start(), page.resume().orElse(span.end())),
+                            page.resume().map(key -> new Span(key, span.end())),
+                            page.gcThreshold());
+                });
     }
 
     /** Passes all pages of a span to {@code consumer} in order, and waits for it after each. */
@@ -120,7 +122,7 @@ public final class BulkKv {
      * @param versions keys strictly ascending; their timestamps are ignored
      */
     public Promise<?> ingest(List<KeyVersion> versions) {
-        return ingestFrom(versions, 0, false);
+        return ingestFrom(versions, 0, page -> write(new KvRequest.Ingest(page, false), 0));
     }
 
     /**
@@ -128,12 +130,16 @@ public final class BulkKv {
      * at the same key and timestamp fails with 23505.
      *
      * @param versions in the order of an export
+     * @param epoch fails if a range is fenced at a higher one
      */
-    public Promise<?> ingestHistory(List<KeyVersion> versions) {
-        return ingestFrom(versions, 0, true);
+    public Promise<?> ingestHistory(List<KeyVersion> versions, long epoch) {
+        return ingestFrom(versions, 0, page -> write(new KvRequest.Ingest(page, true), epoch));
     }
 
-    private Promise<Boolean> ingestFrom(List<KeyVersion> all, int from, boolean keepsTimestamps) {
+    private static Promise<Boolean> ingestFrom(
+            List<KeyVersion> all,
+            int from,
+            Function<List<KeyVersion>, Promise<Optional<Key>>> writer) {
         if (from == all.size()) {
             return Promise.ready(true);
         }
@@ -142,14 +148,46 @@ public final class BulkKv {
             bytes += all.get(to).bytes();
         }
         List<KeyVersion> page = all.subList(from, to);
-        return write(new KvRequest.Ingest(page, keepsTimestamps)).flatMap(resume -> {
+        return writer.apply(page).flatMap(resume -> {
             int done = resume.isEmpty()
                     ? page.size()
                     : (int) page.stream()
                             .takeWhile(version -> version.key().compareTo(resume.get()) < 0)
                             .count();
-            return ingestFrom(all, from + done, keepsTimestamps);
+            return ingestFrom(all, from + done, writer);
         });
+    }
+
+    /**
+     * Fences all ranges of a virtual cluster. When it completes, none of its own writes, no ingest
+     * of history and no revert with a lower epoch can take effect. It may be repeated or come late.
+     */
+    public Promise<Boolean> fence(TenantId tenant, long epoch) {
+        Invariant.check(!tenant.isSystem(), "the system cluster is to be fenced");
+        return fenceFrom(TenantKeys.span(tenant), epoch);
+    }
+
+    private Promise<Boolean> fenceFrom(Span span, long epoch) {
+        return write(new KvRequest.Fence(span, epoch), 0)
+                .flatMap(resume -> resume.isEmpty()
+                        ? Promise.ready(true)
+                        : fenceFrom(new Span(resume.get(), span.end()), epoch));
+    }
+
+    /** Whether an ingest or a revert failed because of a higher fence, which is permanent. */
+    public static boolean isFenced(SqlError error) {
+        return error.message().startsWith(KvRequest.Fence.REFUSAL);
+    }
+
+    /**
+     * Removes the versions above {@code to} from the first page of a span. Fails if {@code to} is
+     * below the GC threshold, or if the range is fenced above {@code epoch}.
+     *
+     * @return the rest of the span
+     */
+    public Promise<Optional<Span>> revertPage(Span span, Timestamp to, long epoch) {
+        return write(new KvRequest.Revert(span, to), epoch)
+                .map(resume -> resume.map(key -> new Span(key, span.end())));
     }
 
     /** Removes a span with its history at once. For data that no reader has seen. */
@@ -175,7 +213,7 @@ public final class BulkKv {
 
     private Promise<Boolean> clearFrom(
             Span span, Timestamp collectedUpTo, boolean raisesThreshold) {
-        return write(new KvRequest.Clear(span, collectedUpTo, raisesThreshold))
+        return write(new KvRequest.Clear(span, collectedUpTo, raisesThreshold), 0)
                 .flatMap(resume -> resume.isEmpty() || resume.get().equals(span.start())
                         ? Promise.ready(resume.isEmpty())
                         : clearFrom(
@@ -184,13 +222,13 @@ public final class BulkKv {
                                 raisesThreshold));
     }
 
-    private Promise<Optional<Key>> write(KvRequest request) {
-        return send(request, Timestamp.ZERO, 1)
+    private Promise<Optional<Key>> write(KvRequest request, long epoch) {
+        return send(() -> kv.sendWithEpoch(request, epoch), 1)
                 .map(response -> ((KvResponse.Progress) response).resume());
     }
 
-    private Promise<KvResponse> send(KvRequest request, Timestamp readAt, int attempt) {
-        return kv.send(List.of(request), readAt, readAt).flatMap(reply -> {
+    private static Promise<KvResponse> send(Supplier<Promise<BatchReply>> request, int attempt) {
+        return request.get().flatMap(reply -> {
             if (reply instanceof BatchReply.Ok ok) {
                 return Promise.ready(ok.responses().get(0));
             }
@@ -202,7 +240,7 @@ public final class BulkKv {
             }
             SqlError error = KvPort.errorOf(reply);
             return isTransient(error) && attempt < ATTEMPTS_MAX
-                    ? send(request, readAt, attempt + 1)
+                    ? send(request, attempt + 1)
                     : Promise.failed(error);
         });
     }

@@ -51,6 +51,7 @@ public final class KvPort implements KvConnection {
      * What all ports of a tenant server share.
      *
      * @param tenant on whose behalf
+     * @param epoch the fencing token of its writes
      * @param client the tenant server's way to the ranges
      * @param clock the node's
      * @param maxOffsetNanos greatest difference of two nodes' clocks
@@ -60,6 +61,7 @@ public final class KvPort implements KvConnection {
      */
     public record Setup(
             TenantId tenant,
+            long epoch,
             ActorRef<KvClient.Command> client,
             HybridClock clock,
             long maxOffsetNanos,
@@ -124,6 +126,18 @@ public final class KvPort implements KvConnection {
                 setup.tenant(), setup.ids().nextTxn(), readAt, uncertainTo, requests));
     }
 
+    /** Sends a request of the system cluster with the fencing token of another virtual cluster. */
+    public Promise<BatchReply> sendWithEpoch(KvRequest request, long epoch) {
+        return send(new BatchRequest(
+                setup.tenant(),
+                setup.ids().nextTxn(),
+                Timestamp.ZERO,
+                Timestamp.ZERO,
+                List.of(request),
+                Timestamp.MAX,
+                epoch));
+    }
+
     /** Writes at a time the leaseholder chooses, if that is below {@code deadline}. */
     Promise<BatchReply> sendUntil(TxnId id, List<KvRequest> requests, Timestamp deadline) {
         return send(new BatchRequest(
@@ -146,7 +160,8 @@ public final class KvPort implements KvConnection {
         Promise<BatchReply> promise = Promise.pending();
         pending.put(id, promise);
         onSend.accept(batch.txn());
-        setup.client().tell(new KvClient.Send(batch, id, answers));
+        BatchRequest sent = setup.epoch() == 0 ? batch : batch.withEpoch(setup.epoch());
+        setup.client().tell(new KvClient.Send(sent, id, answers));
         return promise;
     }
 
