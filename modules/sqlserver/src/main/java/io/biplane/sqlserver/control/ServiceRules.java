@@ -34,8 +34,8 @@ public final class ServiceRules {
     record Enter(ServiceMode mode) implements Decision {}
 
     /**
-     * Write {@code stopping} unless it stands there, wait until no server is left, write
-     * {@code none}.
+     * Write {@code stopping} unless it stands there, wait until no server is left, fence the
+     * ranges, write {@code none}.
      */
     enum StopAndWait implements Decision {
         INSTANCE

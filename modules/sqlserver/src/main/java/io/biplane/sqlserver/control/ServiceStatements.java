@@ -43,7 +43,9 @@ final class ServiceStatements {
             write(transaction, tenant, enter.mode());
         } else if (decision == ServiceRules.StopAndWait.INSTANCE
                 && tenant.serviceMode() != ServiceMode.STOPPING) {
-            write(transaction, tenant, ServiceMode.STOPPING);
+            TenantRecord next = tenant.withEpoch(tenant.epoch() + 1);
+            write(transaction, next, ServiceMode.STOPPING);
+            return new Step(next, decision);
         }
         return new Step(tenant, decision);
     }
@@ -62,10 +64,12 @@ final class ServiceStatements {
                 : published;
     }
 
+    /** A node that is cut off may still run a server and hold leases; the fence ends its writes. */
     private static Promise<ControlReply> awaitStopped(ControlContext context, TenantRecord tenant) {
         return context.coordinator()
                 .ask(new CoordinatorPort.AwaitStopped(tenant.id()))
                 .map(Transactions::done)
+                .flatMap(done -> context.bulk().fence(tenant.id(), tenant.epoch()))
                 .flatMap(done -> Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
@@ -74,12 +78,13 @@ final class ServiceStatements {
                         Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
     }
 
-    /** Another session's STOP may have come first; then nothing is left to do. */
+    /** Another session's STOP may have come first; a later STOP needs a fence of its own. */
     private static Boolean enterNone(
             KvTransaction transaction, List<TenantRecord> tenants, TenantRecord tenant) {
         for (TenantRecord now : tenants) {
-            boolean isStopping =
-                    now.id().equals(tenant.id()) && now.serviceMode() == ServiceMode.STOPPING;
+            boolean isStopping = now.id().equals(tenant.id())
+                    && now.serviceMode() == ServiceMode.STOPPING
+                    && now.epoch() == tenant.epoch();
             if (isStopping) {
                 write(transaction, now, ServiceMode.NONE);
                 return true;

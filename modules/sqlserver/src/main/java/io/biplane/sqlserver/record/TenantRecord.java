@@ -12,13 +12,16 @@ import java.util.TreeMap;
  * A row of {@code system.tenants}.
  *
  * @param name unique among those not being dropped
+ * @param epoch the fencing token with which its SQL servers write. It rises with each STOP SERVICE
+ *     and failover, and its ranges then reject the lower ones
  */
 public record TenantRecord(
         TenantId id,
         String name,
         DataState dataState,
         ServiceMode serviceMode,
-        TenantReplication replication) {
+        TenantReplication replication,
+        long epoch) {
     /** The system virtual cluster's row, which never changes. */
     public static final TenantRecord SYSTEM =
             new TenantRecord(TenantId.SYSTEM, "system", DataState.READY, ServiceMode.SHARED);
@@ -28,25 +31,31 @@ public record TenantRecord(
     /** Every row has these cells. Optional ones follow, each as {@code key=value}. */
     private static final int FIXED_CELLS = 3;
 
+    private static final String EPOCH = "epoch";
+
     /** A virtual cluster that has no part in replication. */
     public TenantRecord(TenantId id, String name, DataState dataState, ServiceMode serviceMode) {
-        this(id, name, dataState, serviceMode, TenantReplication.NONE);
+        this(id, name, dataState, serviceMode, TenantReplication.NONE, 0);
     }
 
     public TenantRecord with(TenantReplication next) {
-        return new TenantRecord(id, name, dataState, serviceMode, next);
+        return new TenantRecord(id, name, dataState, serviceMode, next, epoch);
     }
 
     public TenantRecord withServiceMode(ServiceMode mode) {
-        return new TenantRecord(id, name, dataState, mode, replication);
+        return new TenantRecord(id, name, dataState, mode, replication, epoch);
     }
 
     public TenantRecord withName(String newName) {
-        return new TenantRecord(id, newName, dataState, serviceMode, replication);
+        return new TenantRecord(id, newName, dataState, serviceMode, replication, epoch);
     }
 
     public TenantRecord withDataState(DataState state) {
-        return new TenantRecord(id, name, state, serviceMode, replication);
+        return new TenantRecord(id, name, state, serviceMode, replication, epoch);
+    }
+
+    public TenantRecord withEpoch(long next) {
+        return new TenantRecord(id, name, dataState, serviceMode, replication, next);
     }
 
     /** The row's value. */
@@ -54,6 +63,9 @@ public record TenantRecord(
         List<String> cells = new ArrayList<>(List.of(name, dataState.name(), serviceMode.name()));
         SortedMap<String, String> optional = new TreeMap<>();
         replication.write(optional);
+        if (epoch > 0) {
+            optional.put(EPOCH, String.valueOf(epoch));
+        }
         optional.forEach((key, text) -> cells.add(key + "=" + text));
         return RowCodec.encode(FORMAT, cells);
     }
@@ -71,6 +83,7 @@ public record TenantRecord(
                 cells.get(0),
                 DataState.valueOf(cells.get(1)),
                 ServiceMode.valueOf(cells.get(2)),
-                TenantReplication.read(optional));
+                TenantReplication.read(optional),
+                Long.parseLong(optional.getOrDefault(EPOCH, "0")));
     }
 }

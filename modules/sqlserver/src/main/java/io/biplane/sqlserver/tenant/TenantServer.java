@@ -115,7 +115,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.leases = new LeaseManager(setup, state, parent.commits(), this::renewInstance);
         KvPort.Setup ports = new KvPort.Setup(
                 tenant.id(),
-                0,
+                tenant.epoch(),
                 client,
                 setup.storage().clock(),
                 setup.storage().maxOffsetNanos(),

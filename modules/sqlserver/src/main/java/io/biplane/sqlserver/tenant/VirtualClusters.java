@@ -245,9 +245,12 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         wanted.put(TenantId.SYSTEM, TenantRecord.SYSTEM);
         control.served().forEach(tenant -> wanted.put(tenant.id(), tenant));
         for (Entry entry : entries.values()) {
-            // A node that was away may have missed a stop, a new name and a start.
+            // A node that was away may have missed a stop, a new name or a failback, and a start.
             TenantRecord now = wanted.get(entry.tenant.id());
-            if ((now == null || !now.name().equals(entry.tenant.name())) && !entry.isGoing) {
+            boolean isCurrent = now != null
+                    && now.name().equals(entry.tenant.name())
+                    && now.epoch() == entry.tenant.epoch();
+            if (!isCurrent && !entry.isGoing) {
                 drain(entry);
             }
         }
