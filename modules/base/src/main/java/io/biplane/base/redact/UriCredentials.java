@@ -2,18 +2,21 @@ package io.biplane.base.redact;
 
 import java.util.regex.Pattern;
 
-/** Redacts the credentials in storage URIs, including those of schemes that are not supported. */
+/**
+ * Redacts the credentials in storage and replication URIs, including those of schemes that are not
+ * supported.
+ */
 public final class UriCredentials {
     /**
      * A query parameter such as {@code AWS_SECRET_ACCESS_KEY}. Parts of names are matched, so that
      * a misspelt name, which is an error, does not leak its value.
      */
     private static final Pattern PARAMETER = Pattern.compile(
-            "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD))\\w++=)[^&\\s'\"]+");
+            "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD|SSLKEY|SSLCERT|SSLROOTCERT))\\w++=)[^&\\s'\"]+");
 
-    /** The password in {@code scheme://user:password@host}. */
+    /** The password in {@code scheme://user:password@host}. It may contain an {@code @} itself. */
     private static final Pattern USER_INFO =
-            Pattern.compile("(://[^/:@\\s'\"]*+:)[^@?\\s'\"]++(?=@)");
+            Pattern.compile("(://[^/:@\\s'\"]*+:)[^?\\s'\"]+(?=@)");
 
     private UriCredentials() {}
 

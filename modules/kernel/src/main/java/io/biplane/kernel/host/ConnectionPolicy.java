@@ -25,6 +25,11 @@ public interface ConnectionPolicy {
         return Optional.empty();
     }
 
+    /** Whether anybody may send to a service of this process, without a handshake. */
+    default boolean isPublic(String service) {
+        return false;
+    }
+
     /** How long this process holds on to others that have a policy. */
     default ConnectionTimeouts timeouts() {
         return ConnectionTimeouts.LINUX;

@@ -35,9 +35,9 @@ final class Connections {
     }
 
     /** What a message for a service is longer by, because it may be the first of a connection. */
-    int bytes(Peer from, Endpoint to) {
+    int bytes(Peer from, Endpoint to, String service) {
         Peer target = to.processOrNull();
-        if (target == null || isOpen(from, target)) {
+        if (target == null || isOpen(from, target, service)) {
             return 0;
         }
         WireMessage handshake = from.policy().orElseThrow().handshake(to.name());
@@ -45,15 +45,16 @@ final class Connections {
     }
 
     /** Whether a message needs no handshake: it was taken, or one of the two wants none. */
-    private static boolean isOpen(Peer from, Peer target) {
+    private static boolean isOpen(Peer from, Peer target, String service) {
         return target.hasHeard(from)
                 || from.policy().isEmpty()
-                || target.policy().isEmpty();
+                || target.policy().isEmpty()
+                || target.policy().get().isPublic(service);
     }
 
     /** Whether {@code target} listens to {@code from}, which is told when it does not. */
-    private boolean admit(Peer from, Peer target) {
-        if (isOpen(from, target)) {
+    private boolean admit(Peer from, Peer target, String service) {
+        if (isOpen(from, target, service)) {
             return true;
         }
         WireMessage handshake = carried(from.policy().orElseThrow().handshake(target.hostName()));
@@ -90,8 +91,10 @@ final class Connections {
     }
 
     /** Whether a message for a service of {@code target} gets to it. */
-    boolean takes(Peer from, Peer target, long wanted) {
-        return reach(from, target) && admit(from, target) && isWanted(from, target, wanted);
+    boolean takes(Peer from, Peer target, String service, long wanted) {
+        return reach(from, target)
+                && admit(from, target, service)
+                && isWanted(from, target, wanted);
     }
 
     /**

@@ -134,7 +134,7 @@ public abstract class Packet extends SimEvent {
 
         @Override
         int countBytes() {
-            return super.countBytes() + network.connections().bytes(from, to);
+            return super.countBytes() + network.connections().bytes(from, to, service);
         }
 
         @Override
@@ -148,7 +148,7 @@ public abstract class Packet extends SimEvent {
             if (!to.isPowered()) {
                 return;
             }
-            if (target != null && !network.connections().takes(from, target, wanted)) {
+            if (target != null && !network.connections().takes(from, target, service, wanted)) {
                 return;
             }
             if (target == null || !target.receive(service, message)) {

@@ -21,6 +21,11 @@ import java.util.function.LongSupplier;
  * does so through it, by the peer's id. One a process; mutable, on the node's one thread.
  */
 public final class AddressBook {
+    /**
+     * The only service of a node that the nodes of other clusters may call. It has its own login.
+     */
+    public static final String REPLICATION_SERVICE = "replication";
+
     private final ProcessIds process;
     private final Wire wire;
     private final LongSupplier monotonicNanos;

@@ -66,6 +66,11 @@ public final class PeerPolicy implements ConnectionPolicy {
     }
 
     @Override
+    public boolean isPublic(String service) {
+        return service.equals(AddressBook.REPLICATION_SERVICE);
+    }
+
+    @Override
     public ConnectionTimeouts timeouts() {
         return timeouts;
     }

@@ -7,6 +7,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.TxnId;
+import io.biplane.kv.feed.FeedSettings;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.command.ReplicatedCommand;
@@ -14,7 +15,6 @@ import io.biplane.kvserver.command.Trigger;
 import io.biplane.kvserver.feed.Registration;
 import io.biplane.settings.kv.Nanos;
 import io.biplane.settings.registry.Setting;
-import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 
 import org.jspecify.annotations.NullMarked;
@@ -32,8 +32,6 @@ import java.util.TreeMap;
  */
 @NullMarked
 final class RangeFeeds {
-    private static final Setting<Boolean> ENABLED =
-            Setting.bool(SettingNames.RANGEFEED, SettingScope.SYSTEM_VISIBLE);
 
     /** How often an idle range sends its resolved timestamp. */
     private static final Setting<Duration> REFRESH_INTERVAL = Setting.duration(
@@ -82,10 +80,11 @@ final class RangeFeeds {
     /** The answer to a request; empty if it waits here for its page. */
     Optional<BatchReply> evaluate(
             Replica.Execute execute, KvRequest.Feed feed, RangeState state, Requests.Host host) {
-        if (!context.node().views().settings().value(ENABLED)) {
-            return Optional.of(new BatchReply.Rejected("rangefeeds require the " + ENABLED.name()
-                    + " setting. Run SET CLUSTER SETTING " + ENABLED.name()
-                    + " = true in the system cluster"));
+        if (!context.node().views().settings().value(FeedSettings.ENABLED)) {
+            return Optional.of(
+                    new BatchReply.Rejected("rangefeeds require the " + FeedSettings.ENABLED.name()
+                            + " setting. Run SET CLUSTER SETTING " + FeedSettings.ENABLED.name()
+                            + " = true in the system cluster"));
         }
         closer.start(host);
         Span range = state.descriptor().span();

@@ -12,6 +12,7 @@ import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.files.FileService;
 import io.biplane.node.join.ClusterSeat;
+import io.biplane.sqlserver.control.RemoteAccess;
 
 import java.util.Collections;
 import java.util.List;
@@ -36,7 +37,8 @@ public record NodeBoot(
         List<String> join,
         boolean isVirtualized,
         Kv kv,
-        FileService.Places files) {
+        FileService.Places files,
+        RemoteAccess remoteAccess) {
     public NodeBoot {
         join = List.copyOf(join);
     }

@@ -29,6 +29,8 @@ import io.biplane.node.join.JoinServer;
 import io.biplane.node.join.NodeRecords;
 import io.biplane.node.router.ConnectionRouter;
 import io.biplane.recovery.backup.BackupJob;
+import io.biplane.recovery.producer.ProducerJob;
+import io.biplane.recovery.producer.ProducerService;
 import io.biplane.recovery.restore.RestoreJob;
 import io.biplane.recovery.statement.RecoveryStatements;
 import io.biplane.settings.kv.KvConfig;
@@ -245,8 +247,8 @@ final class NodeParts {
         ActorRef<FileService.Command> files = context.messageAdapter(
                 FileService.Command.class, SystemClusterSupervisor.ForFiles::new);
         services.transport().bind(FileService.SERVICE, files);
-        ActorRef<CoordinatorClient.Question> questions =
-                context.spawn(QuestionForwarder.create(coordinator, files), "questions");
+        ActorRef<CoordinatorClient.Question> questions = context.spawn(
+                QuestionForwarder.create(coordinator, files, services.transport()), "questions");
         return new TenantServerSetup(
                 clock.nodes(),
                 boot.binary(),
@@ -260,9 +262,16 @@ final class NodeParts {
                 questions,
                 RecoveryStatements::new,
                 new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
+                new TenantServerSetup.Rpc(
+                        seat.cluster(), boot.remoteAccess(), List.of(new ProducerService())),
                 SqlCostModel.defaults(),
                 services,
-                List.of(new BackupJob(), new RestoreJob(), new GcJob(), new MigrationJob()));
+                List.of(
+                        new BackupJob(),
+                        new RestoreJob(),
+                        new GcJob(),
+                        new MigrationJob(),
+                        new ProducerJob()));
     }
 
     /** A tenant server's way to the ranges: through the wall, in its own name only. */

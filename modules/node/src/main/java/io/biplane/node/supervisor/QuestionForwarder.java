@@ -4,23 +4,34 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 
+import io.biplane.kernel.host.Transport;
 import io.biplane.node.files.FileService;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.rpc.RpcCaller;
 
 /**
- * Carries sessions' questions to the coordinator, or to the file service. It exists so that what a
- * session holds leads to one kind of message only, and not to what peers ask of each other.
+ * Carries sessions' questions to the coordinator, the file service or the RPC caller. It exists so
+ * that what a session holds leads to one kind of message only, and not to what peers ask of each
+ * other.
  */
 final class QuestionForwarder {
+    private static final String CALLER = "rpc-caller";
+
     private QuestionForwarder() {}
 
     static Behavior<CoordinatorClient.Question> create(
             ActorRef<ControlPlaneCoordinator.Command> coordinator,
-            ActorRef<FileService.Command> files) {
-        return Behaviors.receiveMessage(question -> {
+            ActorRef<FileService.Command> files,
+            Transport transport) {
+        return Behaviors.receive((context, question) -> {
             if (question.request() instanceof CoordinatorPort.AccessFile access) {
                 files.tell(new FileService.Local(question, access));
+            } else if (question.request() instanceof CoordinatorPort.Call call) {
+                context.getChild(CALLER)
+                        .map(ActorRef::<RpcCaller.Command>unsafeUpcast)
+                        .orElseGet(() -> context.spawn(RpcCaller.create(transport), CALLER))
+                        .tell(new RpcCaller.Local(question, call));
             } else {
                 coordinator.tell(new ControlPlaneCoordinator.FromStatement(question));
             }

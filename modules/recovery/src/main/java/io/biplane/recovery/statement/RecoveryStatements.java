@@ -1,6 +1,9 @@
 package io.biplane.recovery.statement;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.cli.Session;
+import io.biplane.recovery.source.SourceClient;
+import io.biplane.recovery.source.SourceUri;
 import io.biplane.recovery.standby.ReplicationStatements;
 import io.biplane.recovery.storage.ExternalConnections;
 import io.biplane.sql.admin.ControlReply;
@@ -49,7 +52,11 @@ public final class RecoveryStatements implements RecoveryPort {
             return new ScheduleCreation(context, create, session.database()).run();
         }
         if (statement instanceof ConnectionStatement connection) {
-            return new ExternalConnections(context).run(connection);
+            return new ExternalConnections(context)
+                    .run(
+                            connection,
+                            uri -> new SourceClient(context, SourceUri.parse(uri), List.of())
+                                    .ping());
         }
         if (statement instanceof ReplicationStatement replication) {
             return new ReplicationStatements(context).run(replication, session);

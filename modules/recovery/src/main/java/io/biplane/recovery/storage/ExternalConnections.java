@@ -3,6 +3,7 @@ package io.biplane.recovery.storage;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
+import io.biplane.base.redact.UriCredentials;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.error.SqlError;
@@ -17,8 +18,9 @@ import io.biplane.sqlserver.record.RowCodec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
-/** A virtual cluster's external connections: names for storage URIs. */
+/** A virtual cluster's external connections: names for storage URIs and source clusters. */
 public final class ExternalConnections {
     private static final List<ControlReply.Column> COLUMNS = List.of(
             new ControlReply.Column("connection_name", SqlType.STRING),
@@ -37,9 +39,16 @@ public final class ExternalConnections {
         return statement.isChange() ? List.of() : COLUMNS;
     }
 
-    public Promise<ControlReply> run(ConnectionStatement statement) {
+    /** Whether a text may be the name of a connection. */
+    public static boolean isName(String text) {
+        return text.matches("[\\p{L}\\p{N}_.-]+");
+    }
+
+    /** @param logIn tries the URI of a source cluster */
+    public Promise<ControlReply> run(
+            ConnectionStatement statement, Function<String, Promise<?>> logIn) {
         if (statement instanceof ConnectionStatement.Create create) {
-            return create(create);
+            return create(create, logIn);
         }
         if (statement instanceof ConnectionStatement.Drop drop) {
             return Transactions.run(
@@ -61,9 +70,29 @@ public final class ExternalConnections {
         throw InvariantViolation.noCase(statement);
     }
 
-    /** The storage is read once, so that a wrong node id fails here and not in a backup. */
-    private Promise<ControlReply> create(ConnectionStatement.Create statement) {
-        StorageUri uri = StorageUri.parse(statement.uri()).forUser(context.user());
+    /** The URI is used once, so that a wrong one fails here and not in a backup or a stream. */
+    private Promise<ControlReply> create(
+            ConnectionStatement.Create statement, Function<String, Promise<?>> logIn) {
+        if (!isName(statement.name())) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "invalid external connection name \"" + statement.name() + "\"")
+                    .hint("It is part of a URI: use letters, digits, '_', '.' and '-'.")
+                    .toException();
+        }
+        Promise<String> checked = isCluster(statement.uri())
+                ? logIn.apply(statement.uri()).map(done -> statement.uri())
+                : checkStorage(StorageUri.parse(statement.uri()).forUser(context.user()));
+        return checked.flatMap(uri ->
+                Transactions.run(context.kv(), transaction -> insert(transaction, statement, uri)));
+    }
+
+    /** Whether a URI has the scheme of a source cluster, and not that of storage. */
+    public static boolean isCluster(String uri) {
+        return uri.matches("(?is)postgres(ql)?://.*");
+    }
+
+    private Promise<String> checkStorage(StorageUri uri) {
         if (uri.scheme() == StorageUri.Scheme.EXTERNAL) {
             throw SqlError.of(
                             SqlState.UNCATEGORIZED,
@@ -71,25 +100,17 @@ public final class ExternalConnections {
                     .hint("Give the URI of the storage itself, such as 's3://bucket/path'.")
                     .toException();
         }
-        if (!statement.name().matches("[\\p{L}\\p{N}_.-]+")) {
-            throw SqlError.of(
-                            SqlState.INVALID_PARAMETER_VALUE,
-                            "invalid external connection name \"" + statement.name() + "\"")
-                    .hint("It is part of a URI: use letters, digits, '_', '.' and '-'.")
-                    .toException();
-        }
         return Folder.open(uri, context)
                 .flatMap(storage -> storage.read("connection-check"))
-                .flatMap(reached -> Transactions.run(
-                        context.kv(), transaction -> insert(transaction, statement, uri)));
+                .map(reached -> uri.toString());
     }
 
     private Promise<ControlReply> insert(
-            KvTransaction transaction, ConnectionStatement.Create statement, StorageUri uri) {
+            KvTransaction transaction, ConnectionStatement.Create statement, String uri) {
         Key key = StorageTables.connection(owner, statement.name());
         return transaction.get(List.of(key)).map(values -> {
             if (values.get(0).isEmpty()) {
-                transaction.put(key, RowCodec.encode(uri.toString()));
+                transaction.put(key, RowCodec.encode(uri));
             } else if (!statement.isIfNotExists()) {
                 throw new SqlException(
                         SqlState.DUPLICATE_OBJECT,
@@ -110,13 +131,19 @@ public final class ExternalConnections {
     }
 
     private static Object[] row(String name, String uri) {
-        return new Object[] {name, uri, "STORAGE"};
+        return new Object[] {
+            name, UriCredentials.redact(uri), isCluster(uri) ? "FOREIGNDATA" : "STORAGE"
+        };
     }
 
     /** The URI of a connection, which is never {@code external://}; fails with 42704. */
     Promise<StorageUri> uriOf(String name) {
-        return Transactions.run(context.kv(), transaction -> find(transaction, name))
-                .map(StorageUri::parse);
+        return textOf(name).map(StorageUri::parse);
+    }
+
+    /** The stored URI of a connection, with a source cluster's password; fails with 42704. */
+    public Promise<String> textOf(String name) {
+        return Transactions.run(context.kv(), transaction -> find(transaction, name));
     }
 
     private Promise<String> find(KvTransaction transaction, String name) {

@@ -2,10 +2,14 @@ package io.biplane.sqlserver.control;
 
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.user.ScramVerifier;
+import io.biplane.sqlserver.record.UserRecord;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -66,6 +70,29 @@ public final class AuthenticationRules {
             }
         }
         return Method.AS_STORED;
+    }
+
+    /**
+     * What a client must prove to log in as a user: nothing if the text is empty, else the password
+     * of that verifier. Absent if nobody may log in as that user.
+     */
+    public static Optional<String> verifier(
+            SettingsSnapshot settings,
+            Map<String, UserRecord> users,
+            String name,
+            boolean isLocal) {
+        UserRecord user = users.get(name);
+        if (user == null || !user.canLogin()) {
+            return Optional.empty();
+        }
+        Method method = of(SETTING.in(settings), name, isLocal);
+        if (method == Method.TRUST
+                || method == Method.AS_STORED && user.credential().equals(UserRecord.TRUSTED)) {
+            return Optional.of("");
+        }
+        return Optional.of(user.credential())
+                .filter(stored ->
+                        method != Method.REJECT && ScramVerifier.parse(stored).isPresent());
     }
 
     /** What is wrong with the first line that is no rule; it would keep nobody out. */

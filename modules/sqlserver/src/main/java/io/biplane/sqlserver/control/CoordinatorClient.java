@@ -6,6 +6,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 
 import java.util.Optional;
@@ -38,9 +39,18 @@ public final class CoordinatorClient implements CoordinatorPort {
      *
      * @param refusal why not; empty when done
      * @param file present in the answer to an {@link AccessFile}
+     * @param reply present in the answer to a {@link Call}
      */
     @TraceName("operator.answer")
-    public record Answer(long id, Optional<String> refusal, Optional<FileReply> file) {
+    public record Answer(
+            long id,
+            Optional<String> refusal,
+            Optional<FileReply> file,
+            Optional<Promise.Outcome<Bytes>> reply) {
+        public Answer(long id, Optional<String> refusal, Optional<FileReply> file) {
+            this(id, refusal, file, Optional.empty());
+        }
+
         public Answer(long id, Optional<String> refusal) {
             this(id, refusal, Optional.empty());
         }
@@ -62,6 +72,17 @@ public final class CoordinatorClient implements CoordinatorPort {
     @Override
     public Promise<FileReply> file(AccessFile access) {
         return send(access).map(answer -> answer.file().orElseThrow());
+    }
+
+    @Override
+    public Promise<Bytes> call(Call call) {
+        return send(call).map(answer -> {
+            Promise.Outcome<Bytes> reply = answer.reply().orElseThrow();
+            if (reply instanceof Promise.Failure<Bytes> failure) {
+                throw failure.error().toException();
+            }
+            return ((Promise.Success<Bytes>) reply).value();
+        });
     }
 
     private Promise<Answer> send(Request request) {

@@ -4,9 +4,11 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -91,6 +93,22 @@ public interface CoordinatorPort {
      * @param node whose external I/O folder holds the file; empty for the object store
      */
     record AccessFile(Optional<NodeId> node, FileRequest request) implements Request {}
+
+    /**
+     * A call of a service of the system cluster on any host; sent with {@link #call}.
+     *
+     * @param host a node of this cluster, or one that {@link RemoteAccess} has named
+     */
+    record Call(String host, String service, Bytes request, Duration timeout) implements Request {
+        /** The request may hold a password. */
+        @Override
+        public String toString() {
+            return "Call[" + service + " at " + host + "]";
+        }
+    }
+
+    /** The service's reply. Fails with its error, or with 08006 if none arrives in time. */
+    Promise<Bytes> call(Call call);
 
     /** Always answered; a failure is a {@link FileReply.Failed}. */
     Promise<FileReply> file(AccessFile access);

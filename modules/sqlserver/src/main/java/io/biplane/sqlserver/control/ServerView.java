@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.HostServices;
@@ -36,6 +37,10 @@ public interface ServerView {
 
     /** The nodes of the cluster. */
     AddressBook nodes();
+
+    ClusterId clusterId();
+
+    RemoteAccess remoteAccess();
 
     ZoneDefaults zoneDefaults();
 

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Reads where a client wants to go from what it begins with. Sources: PostgreSQL 15 manual §55.7
  * (StartupMessage) and §20.1.4 ({@code options}); docs/reference/virtual-clusters.md §8.
  */
-final class LoginParameters {
+public final class LoginParameters {
     private static final String CLUSTER = "cluster";
     private static final String CLUSTER_PREFIX = "cluster:";
     private static final String DEFAULT_DATABASE = "defaultdb";
@@ -22,7 +22,7 @@ final class LoginParameters {
     private LoginParameters() {}
 
     /** Fails with 28000, 22023, 42601 and 0A000. */
-    static LoginRequest read(SortedMap<String, String> parameters) {
+    public static LoginRequest read(SortedMap<String, String> parameters) {
         TreeMap<String, String> settings = new TreeMap<>(parameters);
         String user = taken(settings, "user");
         if (user.isEmpty()) {

@@ -179,18 +179,8 @@ final class ClientSessions {
 
     private ConnectProtocol.Identified asked(
             Map<String, UserRecord> users, String name, boolean isLocal) {
-        UserRecord user = users.get(name);
-        String credential = user == null ? UserRecord.NO_PASSWORD : user.credential();
-        AuthenticationRules.Method method = AuthenticationRules.of(
-                AuthenticationRules.SETTING.in(state.settings()), name, isLocal);
-        boolean isTrusted = user != null
-                && user.canLogin()
-                && (method == AuthenticationRules.Method.TRUST
-                        || method == AuthenticationRules.Method.AS_STORED
-                                && credential.equals(UserRecord.TRUSTED));
-        boolean isProvable = method != AuthenticationRules.Method.REJECT
-                && ScramVerifier.parse(credential).isPresent();
-        String asked = isTrusted ? "" : isProvable ? credential : nobody(name);
+        String asked = AuthenticationRules.verifier(state.settings(), users, name, isLocal)
+                .orElseGet(() -> nobody(name));
         return new ConnectProtocol.Identified(state.tenant(), asked);
     }
 

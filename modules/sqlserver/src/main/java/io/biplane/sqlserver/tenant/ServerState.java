@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.HostServices;
@@ -8,6 +9,7 @@ import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.change.SettingsKnown;
+import io.biplane.sqlserver.control.RemoteAccess;
 import io.biplane.sqlserver.control.ServerView;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
@@ -147,6 +149,16 @@ final class ServerState implements ServerView {
     @Override
     public ClusterVersion storageVersion() {
         return record.id().isSystem() ? version() : known.overrides().storageVersion();
+    }
+
+    @Override
+    public ClusterId clusterId() {
+        return setup.rpc().cluster();
+    }
+
+    @Override
+    public RemoteAccess remoteAccess() {
+        return setup.rpc().access();
     }
 
     @Override

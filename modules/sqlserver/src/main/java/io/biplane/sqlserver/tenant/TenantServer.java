@@ -40,6 +40,7 @@ import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.job.JobScheduler;
 import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.rpc.RpcServices;
 import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.sqlserver.session.SessionSetup;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -83,6 +84,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final InstancesPoll instances;
     private final JobRegistry jobs;
     private final JobScheduler scheduler;
+    private final RpcServices rpc;
     private final StatisticsFlush statistics;
     private final FlowRegistry registry;
     private final ActorRef<FlowServer.Command> flowServer;
@@ -163,6 +165,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 setup.jobTypes(),
                 context.messageAdapter(
                         JobRunner.Stopped.class, TenantServerProtocol.JobStopped::new));
+        this.rpc = new RpcServices(
+                context,
+                new JobRunner.Setup(ports, setup.coordinator(), state),
+                tenant.id().isSystem() ? setup.rpc().services() : List.of());
         this.scheduler = new JobScheduler(own, setup.jobTypes());
         this.instance = new SqlInstance(setup, own, kv);
         this.zones = new ZoneReconciler(own);
@@ -221,6 +227,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 .onMessage(TenantServerProtocol.Timer.class, this::onTimer)
                 .onMessage(TenantServerProtocol.Wake.class, this::onWake)
                 .onMessage(TenantServerProtocol.JobStopped.class, this::onJobStopped)
+                .onMessage(TenantServerProtocol.Called.class, this::onCalled)
                 .onMessageEquals(TenantServerProtocol.News.FLOW_ENDED, this::advanceIfDraining)
                 .onMessageEquals(
                         TenantServerProtocol.News.INSTANCES_CHANGED, this::onInstancesChanged)
@@ -352,6 +359,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         }
         instance.signOn().then(answered -> readIf(reads.onChange()));
         instance.gossip(false);
+        rpc.bind(arrival -> self.tell(new TenantServerProtocol.Called(arrival)));
         parent.events()
                 .tell(new TenantServerProtocol.Serving(
                         state.record(),
@@ -403,6 +411,11 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private Behavior<TenantServerProtocol.Command> onJobStopped(
             TenantServerProtocol.JobStopped job) {
         jobs.onStopped(job.stopped());
+        return this;
+    }
+
+    private Behavior<TenantServerProtocol.Command> onCalled(TenantServerProtocol.Called called) {
+        rpc.onArrival(called.arrival());
         return this;
     }
 
@@ -495,6 +508,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         repeat(TenantServerProtocol.Timer.HEARTBEAT, HEARTBEAT_INTERVAL);
         state.leave();
         jobs.close();
+        rpc.close();
         flowServer.tell(FlowServer.Refuse.INSTANCE);
         setup.services()
                 .emit(new SqlServerChange.TenantStopped(
@@ -523,6 +537,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 .emit(new SqlServerChange.TenantCrashed(
                         state.tenant(), state.name(), setup.node()));
         sessions.reset();
+        rpc.close();
         throw new TenantFailure("the SQL server of " + state.name() + " was made to fail");
     }
 

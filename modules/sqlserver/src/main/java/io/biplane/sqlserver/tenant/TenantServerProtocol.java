@@ -11,6 +11,7 @@ import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.rpc.RpcServices;
 
 /**
  * What is said to and by one virtual cluster's SQL server on one node.
@@ -72,6 +73,9 @@ public final class TenantServerProtocol {
 
     @TraceName("tenant-server.job-stopped")
     record JobStopped(JobRunner.Stopped stopped) implements Command {}
+
+    @TraceName("tenant-server.called")
+    record Called(RpcServices.Arrival arrival) implements Command {}
 
     @TraceName("tenant-server.session-ended")
     record SessionEnded(long id) implements Command {}

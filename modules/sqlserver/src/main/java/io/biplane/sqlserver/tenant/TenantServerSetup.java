@@ -3,6 +3,7 @@ package io.biplane.sqlserver.tenant;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 
+import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
@@ -15,8 +16,10 @@ import io.biplane.settings.registry.LiveSettings;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.control.RemoteAccess;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.job.JobType;
+import io.biplane.sqlserver.rpc.RpcService;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.List;
@@ -44,9 +47,17 @@ public record TenantServerSetup(
         ActorRef<CoordinatorClient.Question> coordinator,
         Function<ControlContext, RecoveryPort> recovery,
         ZoneDefaults zoneDefaults,
+        Rpc rpc,
         SqlCostModel costs,
         HostServices services,
         List<JobType> jobTypes) {
+    /**
+     * What calls between hosts need.
+     *
+     * @param services offered by the system cluster's server
+     */
+    public record Rpc(ClusterId cluster, RemoteAccess access, List<RpcService> services) {}
+
     /** Where they run. */
     NodeId node() {
         return nodes.self();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
 
+import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
@@ -24,6 +25,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.SqlParser;
+import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.record.UserRecord;
@@ -194,6 +196,16 @@ class ReadsBehindCommitsTest {
         }
 
         @Override
+        public ClusterId clusterId() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public RemoteAccess remoteAccess() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public AddressBook nodes() {
             throw new UnsupportedOperationException();
         }
@@ -203,6 +215,11 @@ class ReadsBehindCommitsTest {
         @Override
         public Promise<Optional<String>> ask(Request request) {
             return Promise.ready(Optional.empty());
+        }
+
+        @Override
+        public Promise<Bytes> call(Call call) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -282,7 +282,8 @@ final class BootstrapLayout {
                                 cluster.plan().placement()),
                         cluster.invariants(),
                         config.storage().loading()),
-                cluster.files());
+                cluster.files(),
+                cluster.addresses());
     }
 
     static Span tableSpan(ClusterConfig config, String virtualCluster, int table) {

@@ -87,9 +87,16 @@ public final class SimCluster {
     /** Of those the machines on which no process was started yet. */
     private final TreeSet<String> spare = new TreeSet<>();
 
+    private final ClusterAddresses addresses;
+
     private FileService.Places files;
 
-    private SimCluster(Simulation sim, ClusterConfig config, ObjectStore objectStore) {
+    private SimCluster(
+            Simulation sim,
+            ClusterConfig config,
+            ObjectStore objectStore,
+            ClusterAddresses addresses) {
+        this.addresses = addresses;
         this.files =
                 new FileService.Places(objectStore, services -> new DiskFolder(services.disk()));
         this.sim = sim;
@@ -119,11 +126,16 @@ public final class SimCluster {
 
     /** Adds the machines to the simulation; nothing is booted. */
     public static SimCluster create(Simulation sim, ClusterConfig config) {
-        return create(sim, config, new ObjectStore());
+        return create(sim, config, new ObjectStore(), new ClusterAddresses());
     }
 
-    static SimCluster create(Simulation sim, ClusterConfig config, ObjectStore objectStore) {
-        SimCluster cluster = new SimCluster(sim, config, objectStore);
+    static SimCluster create(
+            Simulation sim,
+            ClusterConfig config,
+            ObjectStore objectStore,
+            ClusterAddresses addresses) {
+        SimCluster cluster = new SimCluster(sim, config, objectStore, addresses);
+        addresses.add(cluster);
         sim.trace().onStateChange(cluster.observer::onEvent);
         sim.trace().onStateChange(cluster::onDrained);
         cluster.shown.watch(sim.trace(), cluster::has);
@@ -286,6 +298,11 @@ public final class SimCluster {
     /** Replaces the external I/O folders on the simulated disks, for processes booted later. */
     public void externalIoFolders(Function<HostServices, LocalFolder> folders) {
         files = new FileService.Places(files.objectStore(), folders);
+    }
+
+    /** Where replication URIs lead. The clusters of a simulation share it. */
+    public ClusterAddresses addresses() {
+        return addresses;
     }
 
     FileService.Places files() {

@@ -36,6 +36,7 @@ public final class SimClusters {
     public static SimClusters create(Simulation sim, List<ClusterConfig> configs) {
         SimClusters all = new SimClusters();
         ObjectStore objectStore = new ObjectStore();
+        ClusterAddresses addresses = new ClusterAddresses();
         for (ClusterConfig config : configs) {
             if (config.name().isEmpty() != (configs.size() == 1)
                     || all.clusters.containsKey(config.name())) {
@@ -43,7 +44,7 @@ public final class SimClusters {
                         "clusters need different names, and the only one has none: '"
                                 + config.name() + "'");
             }
-            all.clusters.put(config.name(), SimCluster.create(sim, config, objectStore));
+            all.clusters.put(config.name(), SimCluster.create(sim, config, objectStore, addresses));
         }
         if (configs.size() > 1) {
             sim.network().onArrival(all.isolation::onArrival);
@@ -182,6 +183,11 @@ public final class SimClusters {
     /** The store behind {@code s3://}. */
     public ObjectStore objectStore() {
         return all().get(0).objectStore();
+    }
+
+    /** Where replication URIs lead. */
+    public ClusterAddresses addresses() {
+        return all().get(0).addresses();
     }
 
     /** Boots every node that does not run. */

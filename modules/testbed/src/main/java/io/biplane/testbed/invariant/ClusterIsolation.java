@@ -2,10 +2,11 @@ package io.biplane.testbed.invariant;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.network.PacketView;
+import io.biplane.kv.address.AddressBook;
 import io.biplane.sqlserver.connect.ConnectProtocol;
+import io.biplane.sqlserver.rpc.RpcWire;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -13,21 +14,17 @@ import java.util.function.Function;
 
 /**
  * Checks the border between the clusters of a simulation: what a machine of one sends reaches
- * another's actors only through the services that are there for strangers, and through references
- * that were handed out in such a conversation. Told of all arrivals by the network.
+ * another's actors only as a SQL client does, or as a call of the replication service or the reply
+ * to one. Told of all arrivals by the network.
  */
 public final class ClusterIsolation {
-    /**
-     * Services a cluster offers to whoever has a user and a password there. Source:
-     * docs/reference/virtual-clusters.md; replication reads another cluster as its client.
-     */
-    private static final List<String> OPEN = List.of(ConnectProtocol.SERVICE, "replication");
-
     private final Function<String, Optional<String>> clusterOf;
     /** What {@link #clusterOf} has said: it is asked for each message, and machines do not move. */
     private final Map<String, Optional<String>> clusters = new LinkedHashMap<>();
-    /** Pairs of machines, sender first, of which one has asked the other's open services. */
+    /** Pairs of machines, sender first, of which one is the other's SQL client. */
     private final TreeSet<String> conversations = new TreeSet<>();
+    /** Pairs of machines, source first, of which the second has called the replication service. */
+    private final TreeSet<String> replications = new TreeSet<>();
 
     private long checkCount;
 
@@ -59,11 +56,15 @@ public final class ClusterIsolation {
     }
 
     private void checkCrossing(PacketView packet) {
-        if (OPEN.contains(packet.service())) {
+        if (packet.service().equals(AddressBook.REPLICATION_SERVICE)
+                && packet.message() instanceof RpcWire.Request) {
+            replications.add(packet.to() + ">" + packet.from());
+        } else if (packet.service().equals(ConnectProtocol.SERVICE)) {
             conversations.add(packet.from() + ">" + packet.to());
             conversations.add(packet.to() + ">" + packet.from());
         } else if (!packet.service().isEmpty()
-                || !conversations.contains(packet.from() + ">" + packet.to())) {
+                || !(packet.message() instanceof RpcWire.Reply ? replications : conversations)
+                        .contains(packet.from() + ">" + packet.to())) {
             throw new InvariantViolation(packet.from() + " reached "
                     + (packet.service().isEmpty()
                             ? "an actor"

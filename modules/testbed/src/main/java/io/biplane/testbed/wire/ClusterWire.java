@@ -11,6 +11,7 @@ import io.biplane.kvserver.node.KvServerWire;
 import io.biplane.node.files.FileWire;
 import io.biplane.node.join.JoinWire;
 import io.biplane.node.supervisor.NodeWire;
+import io.biplane.sqlserver.rpc.RpcWire;
 import io.biplane.sqlserver.wire.SqlWire;
 import io.biplane.testbed.client.LoadBalancer.Pick;
 import io.biplane.testbed.client.LoadBalancer.Picked;
@@ -33,6 +34,7 @@ public final class ClusterWire {
                     NodeWire.CODECS,
                     JoinWire.CODECS,
                     FileWire.CODECS,
+                    RpcWire.CODECS,
                     SqlWire.CODECS,
                     CLIENTS)
             .flatMap(List::stream)

@@ -81,6 +81,22 @@ class TwoClustersTest {
                         "east.n3 reached service 'health' of another cluster on west.n1");
     }
 
+    @Test
+    void when_aConnectionNamesTheOtherCluster_then_itLogsInThereAndHidesThePassword() {
+        sql("east.system", "CREATE USER u WITH PASSWORD 'secret'");
+        String create = "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:%s@east:26257'";
+
+        assertThat(sql("west.system", create.formatted("wrong"))
+                        .error()
+                        .orElseThrow()
+                        .code())
+                .isEqualTo("28P01");
+        assertThat(sql("west.system", create.formatted("secret")).error()).isEmpty();
+
+        assertThat(sql("west.system", "SHOW EXTERNAL CONNECTIONS").rows().toString())
+                .contains("postgresql://u:redacted@east:26257", "FOREIGNDATA");
+    }
+
     /** Something else than a node runs on a machine of a cluster. */
     private TestClient inPlaceOf(String node) {
         clusters.node(node).kill();

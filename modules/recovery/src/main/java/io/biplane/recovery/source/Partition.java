@@ -1,0 +1,36 @@
+package io.biplane.recovery.source;
+
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+import io.biplane.base.id.NodeId;
+import io.biplane.base.key.Span;
+import io.biplane.kv.address.Locality;
+import io.biplane.recovery.format.Fields;
+
+import java.util.List;
+
+/**
+ * The spans whose leases one source node holds. Any node can stream any span, so a partition stays
+ * correct when the leases move.
+ *
+ * @param address the node's host
+ */
+public record Partition(NodeId node, String address, Locality locality, List<Span> spans) {
+    public Partition {
+        spans = List.copyOf(spans);
+    }
+
+    void write(ByteWriter out) {
+        out.varint(node.value()).text(address);
+        Fields.writeList(out, locality.tiers(), tier -> out.text(tier.key()).text(tier.value()));
+        Fields.writeList(out, spans, span -> Fields.writeSpan(out, span));
+    }
+
+    static Partition read(ByteReader in) {
+        return new Partition(
+                new NodeId(in.varint32()),
+                in.text(),
+                new Locality(Fields.readList(in, () -> new Locality.Tier(in.text(), in.text()))),
+                Fields.readList(in, () -> Fields.readSpan(in)));
+    }
+}

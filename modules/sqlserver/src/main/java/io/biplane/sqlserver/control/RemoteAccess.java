@@ -1,0 +1,19 @@
+package io.biplane.sqlserver.control;
+
+import io.biplane.sql.user.ScramVerifier;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+
+/** How a node's surroundings interpret a replication URI. No real host is ever looked up. */
+@NullMarked
+public interface RemoteAccess {
+    /**
+     * The simulated hosts behind an address, in the order to try them; none if it is unreachable.
+     */
+    List<String> hostsAt(String host, int port);
+
+    /** Whether the password of a URI proves a user. */
+    boolean isPassword(ScramVerifier verifier, String password);
+}
