@@ -95,6 +95,7 @@ tablePrimary
     : tableName tableAlias?
     | LATERAL? LPAREN select RPAREN tableAlias?
     | LATERAL? functionCall (WITH ORDINALITY)? tableAlias?
+    | LBRACKET (showFingerprints | showReplication | virtualCluster) RBRACKET tableAlias?
     | LPAREN tableRef RPAREN
     | LBRACKET (showJobs | SHOW variable) RBRACKET tableAlias?
     ;
@@ -207,7 +208,9 @@ showRanges
     : SHOW RANGES (FROM (relation | CURRENT_CATALOG | DATABASE database=name))? (WITH option=name)?
     ;
 
-showFingerprints : SHOW EXPERIMENTAL_FINGERPRINTS FROM (TABLE tableName | virtualClusterWord clusterSpec) ;
+showFingerprints
+    : SHOW EXPERIMENTAL_FINGERPRINTS FROM (TABLE tableName | virtualClusterWord clusterSpec (WITH START TIMESTAMP EQ expr)?)
+    ;
 
 alterRanges
     : ALTER relation SPLIT at=name select (WITH option=name expr)?

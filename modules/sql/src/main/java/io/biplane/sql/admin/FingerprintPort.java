@@ -7,6 +7,8 @@ import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Optional;
+
 /** A session's access to digests of committed data, which do not depend on the tenant prefix. */
 @NullMarked
 public interface FingerprintPort {
@@ -18,6 +20,8 @@ public interface FingerprintPort {
 
     /**
      * Of all rows of a virtual cluster, with their timestamps. Fails with 42704 if it is unknown.
+     *
+     * @param start if present, of all versions above it and up to {@code at}
      */
-    Promise<OfTenant> virtualCluster(TenantSpec target, Timestamp at);
+    Promise<OfTenant> virtualCluster(TenantSpec target, Optional<Timestamp> start, Timestamp at);
 }

@@ -2,6 +2,8 @@ package io.biplane.sql.ast;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Optional;
+
 /** {@code SHOW EXPERIMENTAL_FINGERPRINTS FROM …}. */
 @NullMarked
 public sealed interface FingerprintStatement extends RangeStatement {
@@ -18,8 +20,13 @@ public sealed interface FingerprintStatement extends RangeStatement {
     /** One fingerprint for each index of a table. */
     record FromTable(OfTable table) implements FingerprintStatement {}
 
-    /** One fingerprint of all keys of a virtual cluster. */
-    record FromVirtualCluster(TenantSpec target) implements FingerprintStatement {
+    /**
+     * One fingerprint of all keys of a virtual cluster.
+     *
+     * @param start if present, it covers every version after this time instead of the live rows
+     */
+    record FromVirtualCluster(TenantSpec target, Optional<Expr> start)
+            implements FingerprintStatement {
         /** The target as it is written. */
         public String text(ControlStatement.Quoting quoting) {
             return ControlChecks.text(target, quoting);

@@ -62,6 +62,14 @@ public final class Query {
             Statement.Select query, boolean isLateral, Optional<Alias> alias, int position)
             implements Source {}
 
+    /**
+     * A SHOW statement in brackets.
+     *
+     * @param text the canonical text of the statement, with the brackets
+     */
+    public record Shown(Statement statement, String text, Optional<Alias> alias, int position)
+            implements Source {}
+
     /** A function in FROM, which sees the tables before it, LATERAL or not. */
     public record Function(Expr.FunctionCall call, boolean hasOrdinality, Optional<Alias> alias)
             implements Source {}

@@ -5,6 +5,7 @@ import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.pgcatalog.CatalogTables;
@@ -57,6 +58,18 @@ final class FromBinder {
         if (source instanceof Query.Function function) {
             Bound bound = function(function, context);
             return new Bound(bound.rel(), bound.scope().within(context.frame()));
+        }
+        if (source instanceof Query.Shown shown) {
+            // The session has put the statement's rows into a common table.
+            Query.TableName name = new Query.TableName(List.of(shown.text()), shown.position());
+            if (context.commonTable(name).isEmpty()) {
+                throw SqlError.unsupported(
+                                shown.text() + " in this statement",
+                                "Read it with a SELECT of its own.",
+                                shown.position())
+                        .toException();
+            }
+            return bind(new Query.Table(name, shown.alias()));
         }
         Query.Table table = (Query.Table) source;
         Optional<BindingContext.CommonTable> common = context.commonTable(table.name());

@@ -80,6 +80,7 @@ public final class GenericStatement {
                 || !(select.body() instanceof Query.Block block)
                 || block.where().isEmpty()
                 || parsed.placeholderCount() > 0
+                || !parsed.shown().isEmpty()
                 || text.codePointCount(0, text.length()) < text.length()) {
             return Optional.empty();
         }
@@ -123,7 +124,11 @@ public final class GenericStatement {
             others.add(new Expr.IntegerLiteral(digits(literal, text), literal.position()));
         }
         return new ParsedStatement(
-                with(others), first.tokenCount(), first.placeholderCount(), first.fingerprint());
+                with(others),
+                first.tokenCount(),
+                first.placeholderCount(),
+                first.fingerprint(),
+                first.shown());
     }
 
     /** The integers of {@code text} as values of {@link #types}. */

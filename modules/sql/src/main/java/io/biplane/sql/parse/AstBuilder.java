@@ -2,6 +2,7 @@ package io.biplane.sql.parse;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
@@ -24,6 +25,10 @@ final class AstBuilder {
 
     int placeholderCount() {
         return exprs.placeholderCount();
+    }
+
+    List<Query.Shown> shown() {
+        return exprs.queries().shown();
     }
 
     Statement statement(BiplaneSqlParser.StatementContext context) {
@@ -65,7 +70,7 @@ final class AstBuilder {
             return RangeBuilder.show(show);
         }
         if (kind instanceof BiplaneSqlParser.ShowFingerprintsContext show) {
-            return RangeBuilder.fingerprints(show);
+            return RangeBuilder.fingerprints(show, exprs);
         }
         if (kind instanceof BiplaneSqlParser.AlterRangesContext alter) {
             return RangeBuilder.alter(alter, exprs);

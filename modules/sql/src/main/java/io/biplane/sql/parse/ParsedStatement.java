@@ -1,6 +1,9 @@
 package io.biplane.sql.parse;
 
+import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
+
+import java.util.List;
 
 /**
  * A parsed text.
@@ -10,6 +13,11 @@ import io.biplane.sql.ast.Statement;
  *     prepares has its own
  * @param fingerprint the text without what differs from one execution to the next: constants,
  *     layout, comments, the case of letters
+ * @param shown its sources that are statements in brackets
  */
 public record ParsedStatement(
-        Statement statement, int tokenCount, int placeholderCount, String fingerprint) {}
+        Statement statement,
+        int tokenCount,
+        int placeholderCount,
+        String fingerprint,
+        List<Query.Shown> shown) {}

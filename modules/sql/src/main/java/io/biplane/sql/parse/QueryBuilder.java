@@ -26,6 +26,7 @@ import java.util.function.Function;
 /** Parse trees of queries to {@link Statement.Select}. */
 final class QueryBuilder {
     private final ExprBuilder exprs;
+    private final List<Query.Shown> shown = new ArrayList<>();
 
     QueryBuilder(ExprBuilder exprs) {
         this.exprs = exprs;
@@ -240,6 +241,11 @@ final class QueryBuilder {
                 value, false, Optional.of(alias.orElse(new Query.Alias(name.text(), List.of()))));
     }
 
+    /** The statements in brackets that it has met so far. */
+    List<Query.Shown> shown() {
+        return List.copyOf(shown);
+    }
+
     private Source source(BiplaneSqlParser.TablePrimaryContext context) {
         if (context.tableRef() != null) {
             return source(context.tableRef());
@@ -251,6 +257,16 @@ final class QueryBuilder {
                     context.LATERAL() != null,
                     alias,
                     Names.position(context));
+        }
+        Optional<Statement> bracketed = ShownBuilder.statement(context, exprs);
+        if (bracketed.isPresent()) {
+            Query.Shown source = new Query.Shown(
+                    bracketed.get(),
+                    "[" + Unparser.unparse(bracketed.get()) + "]",
+                    alias,
+                    Names.position(context));
+            shown.add(source);
+            return source;
         }
         if (context.showJobs() != null) {
             return new Query.Derived(

@@ -87,6 +87,9 @@ final class QueryUnparser {
             return (derived.isLateral() ? "LATERAL (" : "(") + unparse(derived.query()) + ")"
                     + alias(derived.alias());
         }
+        if (source instanceof Query.Shown shown) {
+            return shown.text() + alias(shown.alias());
+        }
         if (source instanceof Query.Function function) {
             return ExprUnparser.unparse(function.call())
                     + (function.hasOrdinality() ? " WITH ORDINALITY" : "")

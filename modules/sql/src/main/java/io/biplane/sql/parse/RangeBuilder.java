@@ -31,12 +31,14 @@ final class RangeBuilder {
         return new RangeStatement.Show(target, context.option != null);
     }
 
-    static RangeStatement fingerprints(BiplaneSqlParser.ShowFingerprintsContext context) {
+    static RangeStatement fingerprints(
+            BiplaneSqlParser.ShowFingerprintsContext context, ExprBuilder exprs) {
         return context.TABLE() != null
                 ? new FingerprintStatement.FromTable(
                         new RangeStatement.OfTable(Names.table(context.tableName())))
                 : new FingerprintStatement.FromVirtualCluster(
-                        ControlBuilder.spec(context.clusterSpec()));
+                        ControlBuilder.spec(context.clusterSpec()),
+                        Optional.ofNullable(context.expr()).map(exprs::expr));
     }
 
     static RangeStatement alter(BiplaneSqlParser.AlterRangesContext context, ExprBuilder exprs) {

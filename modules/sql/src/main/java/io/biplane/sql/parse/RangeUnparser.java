@@ -43,7 +43,8 @@ final class RangeUnparser {
             return show.tag() + " FROM " + target(show.table());
         }
         if (statement instanceof FingerprintStatement.FromVirtualCluster show) {
-            return show.tag() + " FROM VIRTUAL CLUSTER " + show.text(Unparser.QUOTING);
+            return show.tag() + " FROM VIRTUAL CLUSTER " + show.text(Unparser.QUOTING)
+                    + Unparser.clause(" WITH START TIMESTAMP = ", show.start());
         }
         if (statement instanceof ZoneStatement zone) {
             return zone(zone);

@@ -44,7 +44,7 @@ public final class SqlParser {
         // Not in the grammar: as keywords, CLOSE and the others would stop being bare aliases.
         for (Statement.PoolReset reset : Statement.PoolReset.values()) {
             if (reset.text().equalsIgnoreCase(fingerprint)) {
-                return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint);
+                return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint, List.of());
             }
         }
         UnsupportedStatements.check(tokens.getTokens());
@@ -56,7 +56,8 @@ public final class SqlParser {
                 statement,
                 tokens.size() - 1,
                 isOuter ? 0 : builder.placeholderCount(),
-                fingerprint);
+                fingerprint,
+                builder.shown());
     }
 
     /** Source: CockroachDB prints constants and placeholders of a fingerprint as {@code _}. */

@@ -3,10 +3,13 @@ package io.biplane.sql.session;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.FingerprintPort;
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
@@ -63,10 +66,12 @@ final class FingerprintRunner {
                 .flatMap(port -> {
                     Timestamp at = asOf.orElseGet(server.environment()::now);
                     if (statement instanceof FingerprintStatement.FromVirtualCluster cluster) {
-                        return cancellable(port.virtualCluster(cluster.target(), at))
+                        Optional<Timestamp> start =
+                                cluster.start().map(written -> start(written, at));
+                        return cancellable(port.virtualCluster(cluster.target(), start, at))
                                 .map(found -> List.<Object[]>of(new Object[] {
                                     found.name(),
-                                    Null.NULL,
+                                    start.<Object>map(SystemTime::decimal).orElse(Null.NULL),
                                     SystemTime.decimal(at),
                                     found.fingerprint()
                                 }));
@@ -77,6 +82,17 @@ final class FingerprintRunner {
                 })
                 .map(rows -> StatementResult.rows(
                         columns(statement), rows, statement.tag() + " " + rows.size(), work));
+    }
+
+    private Timestamp start(Expr written, Timestamp end) {
+        Timestamp start = past.timeOrFuture(written);
+        if (start.isAfter(end)) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "start timestamp " + start + " is greater than the end timestamp " + end,
+                    written.position());
+        }
+        return start;
     }
 
     private Promise<List<Object[]>> indexes(

@@ -334,8 +334,8 @@ final class RangeRunner {
     }
 
     /** One row for each item. The next item is begun when the row before it is there. */
-    static <T> Promise<List<Object[]>> inTurn(List<T> items, Function<T, Promise<Object[]>> row) {
-        Promise<List<Object[]>> rows = Promise.ready(new ArrayList<>());
+    static <T, R> Promise<List<R>> inTurn(List<T> items, Function<T, Promise<R>> row) {
+        Promise<List<R>> rows = Promise.ready(new ArrayList<>());
         for (T item : items) {
             rows = rows.flatMap(done -> row.apply(item).then(done::add).map(added -> done));
         }

@@ -20,6 +20,7 @@ import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.ddl.SchemaStatements;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
@@ -30,6 +31,7 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.plan.Explain;
 import io.biplane.sql.plan.PlanStatistics;
 import io.biplane.sql.scalar.Scalar;
@@ -83,6 +85,11 @@ final class StatementRunner {
     Promise<StatementResult> run(
             PreparedStatements.Prepared prepared, List<?> parameters, WorkCounters work) {
         Statement statement = prepared.parsed().statement();
+        if (statement instanceof Statement.Select select
+                && !prepared.parsed().shown().isEmpty()) {
+            return withShown(select, prepared, true, work)
+                    .flatMap(request -> queries.run(request, parameters, work));
+        }
         if (statement instanceof Statement.Plannable plannable) {
             return queries.run(request(plannable, prepared), parameters, work);
         }
@@ -113,7 +120,8 @@ final class StatementRunner {
                 checkAlone(jobs.tag());
             }
             JobStatementRunner runner = new JobStatementRunner(controlPlane.jobs(), bounds);
-            return queries.run(request(jobs.ids(), prepared), parameters, work)
+            return withShown(jobs.ids(), prepared, true, work)
+                    .flatMap(request -> queries.run(request, parameters, work))
                     .flatMap(ids -> runner.run(jobs, ids, work));
         }
         if (!parameters.isEmpty()) {
@@ -139,6 +147,58 @@ final class StatementRunner {
                 ? plans.plan(request, transaction.changedCatalog(), work)
                 : past.begin(at.get(), work)
                         .flatMap(then -> plans.plan(request, Optional.of(then.catalog()), work));
+    }
+
+    /**
+     * The request of a query, with the rows of its statements in brackets. Its text has the rows
+     * too, so that the plan cache cannot return earlier ones.
+     *
+     * @param needsRows false if only the columns matter
+     */
+    private Promise<PlanSource.Request> withShown(
+            Statement.Select query,
+            PreparedStatements.Prepared prepared,
+            boolean needsRows,
+            WorkCounters work) {
+        if (prepared.parsed().shown().isEmpty()) {
+            return Promise.ready(request(query, prepared));
+        }
+        Optional<Timestamp> asOf =
+                past.ownTime(query).or(() -> transaction.past().map(PastReads.Past::at));
+        return ShownRows.prepend(
+                        query,
+                        prepared.parsed().shown(),
+                        show -> shown(show, asOf, needsRows, work))
+                .map(whole -> request(
+                        whole,
+                        new PreparedStatements.Prepared(
+                                Unparser.unparse(whole),
+                                prepared.parsed(),
+                                prepared.declared(),
+                                prepared.description())));
+    }
+
+    private Promise<StatementResult> shown(
+            Statement show, Optional<Timestamp> asOf, boolean needsRows, WorkCounters work) {
+        if (show instanceof FingerprintStatement fingerprint) {
+            return needsRows
+                    ? fingerprints.run(fingerprint, asOf, work)
+                    : Promise.ready(StatementResult.rows(
+                            FingerprintRunner.columns(fingerprint),
+                            List.of(),
+                            fingerprint.tag(),
+                            work));
+        }
+        if (asOf.isPresent()) {
+            throw SqlError.unsupported(
+                            "SHOW VIRTUAL CLUSTER with AS OF SYSTEM TIME",
+                            "Leave the clause out.",
+                            1)
+                    .toException();
+        }
+        return show instanceof RecoveryStatement recovery
+                ? recovery(recovery, work)
+                : control((ControlStatement) show, work);
     }
 
     private PlanSource.Request request(
@@ -331,16 +391,20 @@ final class StatementRunner {
                     List.of(), columns(controlPlane.recovery().columns(recovery))));
         }
         if (statement instanceof JobStatement jobs) {
-            return plans.plan(request(jobs.ids(), prepared), transaction.changedCatalog(), work)
+            return withShown(jobs.ids(), prepared, false, work)
+                    .flatMap(request -> plans.plan(request, transaction.changedCatalog(), work))
                     .map(compiled -> new StatementDescription(
                             compiled.plan().parameterTypes(), JobStatementRunner.columns(jobs)));
         }
         if (!(statement instanceof Statement.Plannable plannable)) {
             return Promise.ready(StatementDescription.EMPTY);
         }
-        return plan(request(plannable, prepared), work)
-                .map(compiled -> new StatementDescription(
-                        compiled.plan().parameterTypes(), compiled.columns()));
+        Promise<CompiledPlan> planned = plannable instanceof Statement.Select select
+                        && !prepared.parsed().shown().isEmpty()
+                ? withShown(select, prepared, false, work).flatMap(request -> plan(request, work))
+                : plan(request(plannable, prepared), work);
+        return planned.map(compiled ->
+                new StatementDescription(compiled.plan().parameterTypes(), compiled.columns()));
     }
 
     private Promise<StatementDescription> describe(

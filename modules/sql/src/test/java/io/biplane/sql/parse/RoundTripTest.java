@@ -77,6 +77,7 @@ class RoundTripTest {
                 "BEGIN READ ONLY AS OF SYSTEM TIME 1.5",
                 "SET TRANSACTION READ ONLY AS OF SYSTEM TIME '-1s'",
                 "SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE d.t",
+                "SELECT * FROM [SHOW EXPERIMENTAL_FINGERPRINTS FROM VIRTUAL CLUSTER a WITH START TIMESTAMP = '-2s'] AS f AS OF SYSTEM TIME '-1s'",
                 "SHOW EXPERIMENTAL_FINGERPRINTS FROM VIRTUAL CLUSTER [3]"
             })
     void when_aStatementOnThePastIsCanonical_then_itIsUnparsedAsWritten(String text) {

@@ -14,6 +14,8 @@ import io.biplane.sqlserver.bulk.Fingerprint;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Optional;
+
 /** Computes the fingerprints that a session asks for, from exports. */
 @NullMarked
 final class Fingerprints implements FingerprintPort {
@@ -41,14 +43,15 @@ final class Fingerprints implements FingerprintPort {
     }
 
     @Override
-    public Promise<OfTenant> virtualCluster(TenantSpec target, Timestamp at) {
+    public Promise<OfTenant> virtualCluster(
+            TenantSpec target, Optional<Timestamp> start, Timestamp at) {
+        BulkKv.Window window =
+                start.map(after -> new BulkKv.Window(after, at, true)).orElse(BulkKv.Window.at(at));
         return Transactions.run(context.kv(), Transactions::tenants)
                 .map(tenants -> Transactions.find(tenants, target))
                 .flatMap(tenant -> context.bulk()
                         .fingerprint(
-                                TenantKeys.span(tenant.id()),
-                                BulkKv.Window.at(at),
-                                Fingerprint.Mode.VERSIONS)
+                                TenantKeys.span(tenant.id()), window, Fingerprint.Mode.VERSIONS)
                         .map(fingerprint -> new OfTenant(tenant.name(), fingerprint)));
     }
 }
