@@ -29,9 +29,11 @@ import io.biplane.node.join.JoinServer;
 import io.biplane.node.join.NodeRecords;
 import io.biplane.node.router.ConnectionRouter;
 import io.biplane.recovery.backup.BackupJob;
+import io.biplane.recovery.processor.ProcessorService;
 import io.biplane.recovery.producer.ProducerJob;
 import io.biplane.recovery.producer.ProducerService;
 import io.biplane.recovery.restore.RestoreJob;
+import io.biplane.recovery.standby.IngestionJob;
 import io.biplane.recovery.statement.RecoveryStatements;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.LiveSettings;
@@ -263,7 +265,9 @@ final class NodeParts {
                 RecoveryStatements::new,
                 new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
                 new TenantServerSetup.Rpc(
-                        seat.cluster(), boot.remoteAccess(), List.of(new ProducerService())),
+                        seat.cluster(),
+                        boot.remoteAccess(),
+                        List.of(new ProducerService(), new ProcessorService())),
                 SqlCostModel.defaults(),
                 services,
                 List.of(
@@ -271,7 +275,8 @@ final class NodeParts {
                         new RestoreJob(),
                         new GcJob(),
                         new MigrationJob(),
-                        new ProducerJob()));
+                        new ProducerJob(),
+                        new IngestionJob()));
     }
 
     /** A tenant server's way to the ranges: through the wall, in its own name only. */

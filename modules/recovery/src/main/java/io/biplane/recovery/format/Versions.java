@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Lists of key versions in export order: keys ascending, and the newest version of a key first. */
 public final class Versions {
-    private static final Comparator<KeyVersion> ORDER = Comparator.comparing(KeyVersion::key)
+    public static final Comparator<KeyVersion> ORDER = Comparator.comparing(KeyVersion::key)
             .thenComparing(KeyVersion::at, Comparator.reverseOrder());
 
     /** Two lengths, two parts of a timestamp, and the flag of a value. */

@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param sourceAddresses the source's nodes as of the last plan
  * @param reader the reader virtual cluster
  * @param reverted the keys of the destination that a revert has finished
- * @param error why the job paused itself; otherwise empty
+ * @param error why the job is retrying or has paused itself; otherwise empty
  */
 public record IngestionState(
         Phase phase,

@@ -190,9 +190,11 @@ public final class Ingestions {
     }
 
     private static JobProgress progress(JobStatus job, IngestionState state) {
-        String word = status(job, state).word();
+        String error = job == JobStatus.RUNNING ? "; retrying after: " : ": ";
         return new JobProgress(
-                0, state.error().isEmpty() ? word : word + ": " + state.error(), state.encode());
+                0,
+                status(job, state).word() + (state.error().isEmpty() ? "" : error + state.error()),
+                state.encode());
     }
 
     private void emitChanges(JobRecord before, JobRecord after) {

@@ -1,22 +1,30 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
+import io.biplane.recovery.producer.ProducerJobs;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.ReplicationStatement;
+import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.control.Transactions;
 
+import java.time.Duration;
 import java.util.List;
 
 /** Checks who may run a statement on replication, and passes it to the class that runs it. */
 public final class ReplicationStatements {
+    /** The release that moved EXPIRATION WINDOW. Source: docs/reference/virtual-clusters.md §2. */
+    private static final ClusterVersion SET_SOURCE = new ClusterVersion(25, 2);
+
     private final ControlContext context;
 
     public ReplicationStatements(ControlContext context) {
@@ -66,12 +74,70 @@ public final class ReplicationStatements {
         if (statement instanceof ReplicationStatement.Resume) {
             return new StreamControl(context, statement.target()).resume();
         }
+        if (statement instanceof ReplicationStatement.Create create) {
+            return new StreamCreation(context, create, options(create.options(), session)).run();
+        }
         if (statement instanceof ReplicationStatement.SetOptions set) {
-            return new StreamControl(context, set.target())
-                    .set(StreamOptions.of(set.options(), session));
+            return set(set.target(), options(set.options(), session));
+        }
+        if (statement instanceof ReplicationStatement.SetSource set) {
+            if (!hasSetSource()) {
+                throw misplaced(
+                        "SET REPLICATION SOURCE needs release " + SET_SOURCE,
+                        "SET REPLICATION EXPIRATION WINDOW");
+            }
+            return setWindow(
+                    set.target(), StreamOptions.expirationWindow(set.expirationWindow(), session));
         }
         throw SqlError.unsupported(
                         statement.tag(), "Use BACKUP and RESTORE to copy a virtual cluster.", 1)
                 .toException();
+    }
+
+    private static StreamOptions options(
+            ReplicationStatement.Options written, RecoveryPort.Session session) {
+        if (written.hasReader()) {
+            throw SqlError.unsupported("READ VIRTUAL CLUSTER", "Read after a failover.", 1)
+                    .toException();
+        }
+        return StreamOptions.of(written, session);
+    }
+
+    private Promise<ControlReply> set(TenantSpec target, StreamOptions options) {
+        if (options.expirationWindow().isPresent()) {
+            if (hasSetSource()) {
+                throw misplaced(
+                        "EXPIRATION WINDOW is an option of the source",
+                        "SET REPLICATION SOURCE EXPIRATION WINDOW");
+            }
+            if (options.retention().isPresent() || options.hasReader()) {
+                throw misplaced(
+                        "EXPIRATION WINDOW cannot be combined with options of the standby",
+                        "SET REPLICATION EXPIRATION WINDOW");
+            }
+            return setWindow(target, options.expirationWindow().get());
+        }
+        return new StreamControl(context, target)
+                .setRetention(options.retention().orElseThrow());
+    }
+
+    private boolean hasSetSource() {
+        return context.server().binary().isAtLeast(SET_SOURCE);
+    }
+
+    private static SqlException misplaced(String message, String clause) {
+        return SqlError.of(SqlState.SYNTAX_ERROR, message)
+                .hint("On the source, run ALTER VIRTUAL CLUSTER name " + clause + " = '24h'.")
+                .toException();
+    }
+
+    private Promise<ControlReply> setWindow(TenantSpec target, Duration window) {
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> TenantData.find(transaction, target)
+                                .flatMap(row -> new ProducerJobs(context)
+                                        .setWindow(transaction, row.id(), window)
+                                        .map(done -> true)))
+                .map(done -> ControlReply.Done.DONE);
     }
 }

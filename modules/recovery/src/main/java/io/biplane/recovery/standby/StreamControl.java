@@ -1,17 +1,18 @@
 package io.biplane.recovery.standby;
 
-import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
-import io.biplane.recovery.ingestion.StreamOptions;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.record.JobClaim;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobStatus;
 
-import java.util.function.UnaryOperator;
+import java.time.Duration;
+import java.util.function.BiFunction;
 
 /** PAUSE, RESUME and SET REPLICATION on one stream. */
 final class StreamControl {
@@ -28,35 +29,50 @@ final class StreamControl {
     }
 
     Promise<ControlReply> pause() {
-        return update(
-                state -> state,
-                status -> status == JobStatus.RUNNING ? JobStatus.PAUSE_REQUESTED : status);
+        return update((transaction, stream) -> stream.job().status() == JobStatus.RUNNING
+                ? ingestions.update(
+                        transaction,
+                        stream,
+                        stream.state().withError(""),
+                        JobStatus.PAUSE_REQUESTED)
+                : stream.job());
+    }
+
+    /**
+     * The job's own pause, which keeps its error. A failover that is due or another attempt
+     * overrules it.
+     */
+    Promise<ControlReply> pauseAfterError(JobClaim claim) {
+        return update((transaction, stream) -> stream.job().status() == JobStatus.RUNNING
+                        && stream.job().claim().equals(claim)
+                        && !stream.state().isFailoverDue()
+                ? ingestions.update(transaction, stream, stream.state(), JobStatus.PAUSE_REQUESTED)
+                : stream.job());
     }
 
     /** It also withdraws a pause that the job has not yet acted on. */
     Promise<ControlReply> resume() {
-        return update(state -> state.withError(""), status -> JobStatus.RUNNING);
+        return update((transaction, stream) -> ingestions.update(
+                transaction, stream, stream.state().withError(""), JobStatus.RUNNING));
     }
 
-    Promise<ControlReply> set(StreamOptions options) {
-        return update(
-                state -> options.retention().map(state::withRetention).orElse(state),
-                status -> status);
+    Promise<ControlReply> setRetention(Duration retention) {
+        return update((transaction, stream) -> ingestions.update(
+                transaction,
+                stream,
+                stream.state().withRetention(retention),
+                stream.job().status()));
     }
 
+    /** @param write buffers the change, and returns the job's new row */
     private Promise<ControlReply> update(
-            UnaryOperator<IngestionState> state, UnaryOperator<JobStatus> status) {
+            BiFunction<KvTransaction, Ingestions.Stream, JobRecord> write) {
         return Transactions.run(
                         context.kv(),
                         transaction -> ingestions
                                 .find(transaction, target)
-                                .map(stream -> new Change(
-                                        stream.job(),
-                                        ingestions.update(
-                                                transaction,
-                                                stream,
-                                                state.apply(stream.state()),
-                                                status.apply(stream.job().status())))))
+                                .map(stream ->
+                                        new Change(stream.job(), write.apply(transaction, stream))))
                 .then(change -> ingestions.changed(change.before(), change.after()))
                 .map(change -> ControlReply.Done.DONE);
     }

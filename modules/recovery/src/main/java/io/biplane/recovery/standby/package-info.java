@@ -1,7 +1,8 @@
 /**
  * The standby's side of physical cluster replication: its statements and its ingestion job.
  *
- * <p>Entry type: {@link io.biplane.recovery.standby.ReplicationStatements}.
+ * <p>Entry types: {@link io.biplane.recovery.standby.ReplicationStatements} and
+ * {@link io.biplane.recovery.standby.IngestionJob}.
  *
  * <p>Invariant: a URI's password is stored in the job's payload and nowhere else.
  *

@@ -1,7 +1,9 @@
 package io.biplane.recovery.statement;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.cli.Session;
+import io.biplane.base.key.Span;
+import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceUri;
 import io.biplane.recovery.standby.ReplicationStatements;
@@ -62,6 +64,11 @@ public final class RecoveryStatements implements RecoveryPort {
             return new ReplicationStatements(context).run(replication, session);
         }
         throw InvariantViolation.noCase(statement);
+    }
+
+    @Override
+    public List<Span> replicatedSpans(TenantId tenant) {
+        return ReplicatedSpans.of(tenant);
     }
 
     @Override

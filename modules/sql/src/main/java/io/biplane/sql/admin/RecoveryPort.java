@@ -1,5 +1,7 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.RecoveryStatement;
@@ -35,6 +37,9 @@ public interface RecoveryPort {
 
     /** Runs a statement that the user may run. A refusal is a failure with its {@link SqlError}. */
     Promise<ControlReply> run(RecoveryStatement statement, Session session);
+
+    /** The keys of a virtual cluster that replication copies, and that its fingerprint covers. */
+    List<Span> replicatedSpans(TenantId tenant);
 
     /** The status of the stream that an ingestion job runs, such as {@code replicating}. */
     Promise<String> replicationStatus(long ingestionJob);

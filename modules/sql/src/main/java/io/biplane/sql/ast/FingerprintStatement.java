@@ -32,9 +32,11 @@ public sealed interface FingerprintStatement extends RangeStatement {
             return ControlChecks.text(target, quoting);
         }
 
-        /** Fails unless the target is one virtual cluster other than the system's. */
+        /** Fails for ALL. The system's is allowed, since it can be the source of a stream. */
         public void check() {
-            ControlChecks.checkSingle(target, "fingerprint");
+            if (!target.isSystem()) {
+                ControlChecks.checkSingle(target, "fingerprint");
+            }
         }
     }
 }

@@ -2,8 +2,8 @@ package io.biplane.sqlserver.control;
 
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.admin.FingerprintPort;
+import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlException;
@@ -14,14 +14,17 @@ import io.biplane.sqlserver.bulk.Fingerprint;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
 import java.util.Optional;
 
 /** Computes the fingerprints that a session asks for, from exports. */
 @NullMarked
 final class Fingerprints implements FingerprintPort {
     private final ControlContext context;
+    private final RecoveryPort recovery;
 
-    Fingerprints(ControlContext context) {
+    Fingerprints(ControlContext context, RecoveryPort recovery) {
+        this.recovery = recovery;
         this.context = context;
     }
 
@@ -49,9 +52,18 @@ final class Fingerprints implements FingerprintPort {
                 start.map(after -> new BulkKv.Window(after, at, true)).orElse(BulkKv.Window.at(at));
         return Transactions.run(context.kv(), Transactions::tenants)
                 .map(tenants -> Transactions.find(tenants, target))
-                .flatMap(tenant -> context.bulk()
-                        .fingerprint(
-                                TenantKeys.span(tenant.id()), window, Fingerprint.Mode.VERSIONS)
+                .flatMap(tenant -> sum(recovery.replicatedSpans(tenant.id()), window)
                         .map(fingerprint -> new OfTenant(tenant.name(), fingerprint)));
+    }
+
+    /** A fingerprint is a sum of hashes, so those of disjoint spans add up. */
+    private Promise<Long> sum(List<Span> spans, BulkKv.Window window) {
+        Promise<Long> sum = Promise.ready(0L);
+        for (Span span : spans) {
+            sum = sum.flatMap(before -> context.bulk()
+                    .fingerprint(span, window, Fingerprint.Mode.VERSIONS)
+                    .map(part -> before + part));
+        }
+        return sum;
     }
 }

@@ -130,6 +130,24 @@ public final class Jobs {
         });
     }
 
+    /** Cancels a job, even a paused one, and returns it once it has finished in any way. */
+    Promise<JobRecord> cancel(long id) {
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> table.get(transaction, id)
+                                .map(job -> job.status().isFinished()
+                                                || job.status() == JobStatus.REVERTING
+                                                || job.status() == JobStatus.CANCEL_REQUESTED
+                                        ? Optional.<JobRecord>empty()
+                                        : Optional.of(update(
+                                                transaction,
+                                                job,
+                                                job.in(JobStatus.CANCEL_REQUESTED)))))
+                .then(changed -> changed.ifPresent(this::emitStatus))
+                .then(changed -> notifyServers())
+                .flatMap(changed -> await(id, JobStatus::isFinished));
+    }
+
     /** The job once it has a wanted status. */
     Promise<JobRecord> await(long id, Predicate<JobStatus> isWanted) {
         return poll(id, isWanted, context.server().services().monotonicNanos());

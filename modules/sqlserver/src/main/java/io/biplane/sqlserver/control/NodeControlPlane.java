@@ -87,7 +87,7 @@ public final class NodeControlPlane
         return (statement instanceof FingerprintStatement.FromVirtualCluster
                         ? require(SystemPrivilege.MANAGEVIRTUALCLUSTER)
                         : checkAdmin(statement.tag()))
-                .map(allowed -> new Fingerprints(context));
+                .map(allowed -> new Fingerprints(context, recovery()));
     }
 
     @Override

@@ -85,6 +85,19 @@ public final class TenantData {
         });
     }
 
+    /**
+     * Whether no virtual cluster has the name. If one does, it fails with 42710 unless
+     * {@code isIfNotExists}.
+     */
+    public static Promise<Boolean> isFree(
+            KvTransaction transaction, Query.Name name, boolean isIfNotExists) {
+        return all(transaction)
+                .map(tenants -> TenantStatements.newId(
+                                tenants,
+                                new ControlStatement.CreateVirtualCluster(isIfNotExists, name))
+                        .isPresent());
+    }
+
     /** Gives a new virtual cluster's span a range of its own. It can be repeated. */
     public static Promise<Boolean> splitOff(ControlContext context, TenantId id) {
         Span span = TenantKeys.span(id);

@@ -22,6 +22,7 @@ import io.biplane.sqlserver.record.DroppedObject;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.record.TenantReplication;
 import io.biplane.sqlserver.record.UserRecord;
 
 import java.util.ArrayList;
@@ -185,17 +186,42 @@ final class TenantStatements {
         Jobs jobs = new Jobs(context);
         return Transactions.run(
                         context.kv(),
-                        transaction -> Transactions.tenants(transaction)
-                                .map(tenants -> drop(transaction, jobs, tenants, statement)))
-                .flatMap(job -> Transactions.published(
-                                context, CoordinatorPort.RefreshSystem.INSTANCE)
-                        .flatMap(done -> {
-                            if (job.isEmpty() || !statement.isImmediate()) {
-                                return Promise.ready(done);
-                            }
-                            jobs.notifyServers();
-                            return jobs.await(job.get()).map(cleared -> done);
-                        }));
+                        transaction -> Transactions.tenants(transaction).map(tenants -> {
+                            Optional<Long> stream = Transactions.lookUp(tenants, statement.target())
+                                    .map(TenantRecord::replication)
+                                    .filter(TenantReplication::hasIngestionJob)
+                                    .map(TenantReplication::ingestionJob);
+                            return new Dropping(
+                                    stream,
+                                    stream.isPresent()
+                                            ? Optional.empty()
+                                            : drop(transaction, jobs, tenants, statement));
+                        }))
+                .flatMap(step -> step.ingestionJob().isPresent()
+                        ? jobs.cancel(step.ingestionJob().get())
+                                .flatMap(ended -> drop(context, statement))
+                        : dropped(context, step.gcJob(), statement));
+    }
+
+    /**
+     * @param ingestionJob if present, nothing was dropped: it must end first, or it would write
+     *     after the data is cleared
+     */
+    private record Dropping(Optional<Long> ingestionJob, Optional<Long> gcJob) {}
+
+    private static Promise<ControlReply> dropped(
+            ControlContext context,
+            Optional<Long> job,
+            ControlStatement.DropVirtualCluster statement) {
+        Jobs jobs = new Jobs(context);
+        return Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE)
+                .flatMap(done -> {
+                    if (job.isEmpty() || !statement.isImmediate()) {
+                        return Promise.ready(done);
+                    }
+                    jobs.notifyServers();
+                    return jobs.await(job.get()).map(cleared -> done);
+                });
     }
 
     /**

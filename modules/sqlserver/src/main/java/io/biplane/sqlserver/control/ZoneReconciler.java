@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Keeps a virtual cluster's span config records equal to what its zones and tables say. Source:
@@ -74,14 +75,20 @@ public final class ZoneReconciler {
     }
 
     private Promise<ZoneTree> reconcile(KvTransaction transaction) {
-        TenantId tenant = context.server().tenant();
+        return reconcile(transaction, context.server().tenant(), new ZoneStatements(context)::tree);
+    }
+
+    /**
+     * Buffers the writes that make a virtual cluster's records match the zones that are read then.
+     */
+    public static Promise<ZoneTree> reconcile(
+            KvTransaction transaction, TenantId tenant, Supplier<Promise<ZoneTree>> zones) {
         return Transactions.scan(
                         transaction,
                         SpanConfigKeys.records(ZoneTree.span(tenant)),
                         new ArrayList<>())
-                .flatMap(stored -> new ZoneStatements(context)
-                        .tree()
-                        .then(tree -> write(transaction, stored, tree.records(tenant))));
+                .flatMap(stored ->
+                        zones.get().then(tree -> write(transaction, stored, tree.records(tenant))));
     }
 
     private static void write(

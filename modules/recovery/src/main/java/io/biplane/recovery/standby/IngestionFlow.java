@@ -1,0 +1,116 @@
+package io.biplane.recovery.standby;
+
+import io.biplane.base.id.NodeId;
+import io.biplane.kv.address.AddressBook;
+import io.biplane.kv.address.NodeDescriptor;
+import io.biplane.kv.feed.Frontier;
+import io.biplane.recovery.ingestion.IngestionPlan;
+import io.biplane.recovery.processor.ProcessorClient;
+import io.biplane.recovery.processor.ProcessorSpec;
+import io.biplane.recovery.source.Partition;
+import io.biplane.recovery.source.StreamPlan;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.control.ControlContext;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The processors of one placement, as the coordinator sees them. The first error stops them all.
+ */
+final class IngestionFlow {
+    private record Remote(ProcessorClient client, long id) {}
+
+    private final Placement placement;
+    private final Consumer<Frontier> onDurable;
+    private final List<Remote> processors = new ArrayList<>();
+    private final Promise<Boolean> ended = Promise.pending();
+
+    /** @param onDurable receives a processor's durable frontier */
+    IngestionFlow(Placement placement, Consumer<Frontier> onDurable) {
+        this.placement = placement;
+        this.onDurable = onDurable;
+    }
+
+    /** A placement on the nodes that answer. */
+    static Promise<Placement> place(ControlContext context, StreamPlan source) {
+        AddressBook book = context.server().nodes();
+        Promise<List<NodeDescriptor>> all = Promise.ready(new ArrayList<>());
+        for (NodeId id : book.members()) {
+            if (book.address(id).isPresent()) {
+                NodeDescriptor node = book.descriptor(id).orElseThrow();
+                Promise<Boolean> probe = new ProcessorClient(context, node).isAvailable();
+                all = all.flatMap(nodes -> probe.map(isAvailable -> {
+                    if (isAvailable) {
+                        nodes.add(node);
+                    }
+                    return nodes;
+                }));
+            }
+        }
+        return all.map(nodes -> {
+            if (nodes.isEmpty()) {
+                throw new SqlException(
+                        SqlState.CONNECTION_FAILURE, "no node can run an ingestion processor");
+            }
+            return Placement.of(source.partitions(), nodes);
+        });
+    }
+
+    Placement placement() {
+        return placement;
+    }
+
+    /**
+     * Starts each span from its own time in the frontier. Completes with {@link #stop} or the first
+     * error.
+     */
+    Promise<Boolean> run(ControlContext context, IngestionPlan plan, Frontier frontier) {
+        for (Placement.Assignment assignment : placement.assignments()) {
+            Partition partition = assignment.partition();
+            Remote processor = new Remote(
+                    new ProcessorClient(context, assignment.node()),
+                    context.server().uniqueId());
+            processors.add(processor);
+            List<Frontier.Entry> spans = Placement.entries(partition, frontier);
+            follow(
+                    processor,
+                    processor
+                            .client()
+                            .start(
+                                    processor.id(),
+                                    new ProcessorSpec(plan, partition.address(), spans)));
+        }
+        return ended;
+    }
+
+    private void follow(Remote processor, Promise<Frontier> pulled) {
+        pulled.onComplete(outcome -> {
+            if (ended.isComplete()) {
+                return;
+            }
+            if (outcome instanceof Promise.Success<Frontier> durable) {
+                follow(processor, processor.client().pull(processor.id()));
+                onDurable.accept(durable.value());
+            } else {
+                stopProcessors();
+                ended.fail(((Promise.Failure<Frontier>) outcome).error());
+            }
+        });
+    }
+
+    /** Does not wait for the processors, so a late flush is still possible. */
+    void stop() {
+        if (!ended.isComplete()) {
+            stopProcessors();
+            ended.complete(true);
+        }
+    }
+
+    private void stopProcessors() {
+        processors.forEach(processor -> processor.client().stop(processor.id()));
+    }
+}

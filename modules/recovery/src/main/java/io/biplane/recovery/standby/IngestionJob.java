@@ -1,0 +1,81 @@
+package io.biplane.recovery.standby;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.recovery.ingestion.IngestionPlan;
+import io.biplane.recovery.ingestion.IngestionState;
+import io.biplane.recovery.ingestion.Ingestions;
+import io.biplane.recovery.ingestion.Phase;
+import io.biplane.recovery.source.SourceClient;
+import io.biplane.recovery.source.SourceUri;
+import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.bulk.ProtectedTimestamps;
+import io.biplane.sqlserver.change.ReplicationMeasurement;
+import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.TenantData;
+import io.biplane.sqlserver.job.JobContext;
+import io.biplane.sqlserver.job.JobEnd;
+import io.biplane.sqlserver.job.JobType;
+
+/**
+ * The job that keeps a standby's virtual cluster a copy of its source, until a failover ends it.
+ */
+public final class IngestionJob implements JobType {
+    @Override
+    public String name() {
+        return Ingestions.JOB_TYPE;
+    }
+
+    @Override
+    public Promise<JobEnd> resume(JobContext job) {
+        IngestionState state = IngestionState.of(job.record());
+        if (!state.replicatedTime().isZero()) {
+            job.services()
+                    .measured(new ReplicationMeasurement.Replicated(
+                            job.id(), state.replicatedTime().wallNanos()));
+        }
+        if (state.phase() == Phase.FAILING_OVER || state.isFailoverDue()) {
+            return failover(job);
+        }
+        return new StreamRun(job).run().flatMap(isDue -> failover(job));
+    }
+
+    private static Promise<JobEnd> failover(JobContext job) {
+        throw new InvariantViolation("job " + job.id() + " has a failover time");
+    }
+
+    /** The virtual cluster stays in the state {@code add}, so it can only be dropped. */
+    @Override
+    public Promise<Boolean> revert(JobContext job) {
+        IngestionPlan plan = IngestionPlan.of(job.record());
+        ControlContext context = job.control();
+        SourceClient source = new SourceClient(
+                context,
+                SourceUri.parse(plan.sourceUri()),
+                IngestionState.of(job.record()).sourceAddresses());
+        return StreamCreation.release(context, source, plan.streamId())
+                .flatMap(released -> context.bulk().fence(plan.destination(), plan.epoch() + 1))
+                .flatMap(fenced -> job.checkpoint(
+                        transaction -> detach(transaction, job.id(), plan),
+                        detached -> job.record().progress()));
+    }
+
+    private static Promise<Boolean> detach(KvTransaction transaction, long id, IngestionPlan plan) {
+        return TenantData.find(
+                        transaction, new TenantSpec.ById(plan.destination().value()))
+                .map(row -> {
+                    ProtectedTimestamps.release(transaction, TenantId.SYSTEM, id);
+                    TenantData.put(transaction, row.with(row.replication().withIngestionJob(0)));
+                    return true;
+                });
+    }
+
+    /** A failed job would give up the standby's data, so no error is permanent. */
+    @Override
+    public boolean isTransient(SqlError error, int failures) {
+        return true;
+    }
+}

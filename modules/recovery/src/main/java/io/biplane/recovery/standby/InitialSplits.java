@@ -1,0 +1,54 @@
+package io.biplane.recovery.standby;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.recovery.ingestion.IngestionPlan;
+import io.biplane.recovery.progress.Workers;
+import io.biplane.recovery.source.ReplicatedSpans;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.TenantData;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Splits the destination at the source's range boundaries and scatters the ranges, so that the
+ * ingestion is spread over the nodes. Source: docs/reference/replication.md §3, step 3.
+ */
+final class InitialSplits {
+    private static final Duration ENFORCED_MIN = Duration.ofHours(6);
+    private static final Duration ENFORCED_PER_SPLIT = Duration.ofMinutes(10);
+    private static final Duration ENFORCED_MAX = Duration.ofDays(7);
+
+    private InitialSplits() {}
+
+    /** It can be repeated. */
+    static Promise<Boolean> create(
+            ControlContext context, IngestionPlan plan, List<Key> sourceKeys) {
+        Duration enforced = Collections.min(List.of(
+                ENFORCED_MIN.plus(ENFORCED_PER_SPLIT.multipliedBy(sourceKeys.size())),
+                ENFORCED_MAX));
+        Timestamp until = context.server().clock().now().plusNanos(enforced.toNanos());
+        List<Key> keys = sourceKeys.stream()
+                .map(key -> ReplicatedSpans.rewrite(key, plan.sourceTenant(), plan.destination()))
+                .filter(key -> TenantKeys.isSplittable(key)
+                        && !key.equals(TenantKeys.prefix(plan.destination())))
+                .toList();
+        Promise<Boolean> split = TenantData.splitOff(context, plan.destination());
+        for (Key key : keys) {
+            split = split.flatMap(before -> context.ranges().split(key, until).map(done -> true));
+        }
+        return split.flatMap(done -> Workers.forEach(keys, key -> scatter(context, key)));
+    }
+
+    /** A range that stays where it is only costs throughput, so a failure is ignored. */
+    private static Promise<Boolean> scatter(ControlContext context, Key key) {
+        return context.ranges()
+                .scatter(key)
+                .map(done -> true)
+                .recover(error -> Promise.ready(false));
+    }
+}

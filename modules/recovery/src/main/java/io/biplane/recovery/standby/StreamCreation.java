@@ -1,0 +1,166 @@
+package io.biplane.recovery.standby;
+
+import io.biplane.base.id.TenantId;
+import io.biplane.kv.server.ServiceMode;
+import io.biplane.recovery.ingestion.IngestionPlan;
+import io.biplane.recovery.ingestion.IngestionState;
+import io.biplane.recovery.ingestion.Ingestions;
+import io.biplane.recovery.ingestion.StreamOptions;
+import io.biplane.recovery.producer.ProducerJobs;
+import io.biplane.recovery.source.ReplicatedSpans;
+import io.biplane.recovery.source.SourceClient;
+import io.biplane.recovery.source.SourceStream;
+import io.biplane.recovery.source.SourceUri;
+import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.ast.ReplicationStatement;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.parse.Unparser;
+import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.control.TenantData;
+import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.record.TenantRecord;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * CREATE VIRTUAL CLUSTER … FROM REPLICATION. The source's producer job is created first, so that
+ * its refusals are the statement's. Then one transaction adds the virtual cluster and the ingestion
+ * job.
+ */
+final class StreamCreation {
+    /** A producer that is not reached in this time is left to expire. Our choice. */
+    private static final Duration RELEASE_WAIT = Duration.ofSeconds(5);
+
+    private final ControlContext context;
+    private final ReplicationStatement.Create statement;
+    private final StreamOptions options;
+
+    StreamCreation(
+            ControlContext context, ReplicationStatement.Create statement, StreamOptions options) {
+        this.context = context;
+        this.statement = statement;
+        this.options = options;
+    }
+
+    Promise<ControlReply> run() {
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> checkVirtualized(transaction)
+                                .flatMap(allowed -> TenantData.isFree(
+                                        transaction, statement.name(), statement.isIfNotExists())))
+                .flatMap(isFree -> isFree
+                        ? SourceUri.resolve(statement.source().uri(), context).flatMap(this::start)
+                        : Promise.ready(true))
+                .map(done -> ControlReply.Done.DONE);
+    }
+
+    /**
+     * A former primary without virtualization may fail back. Source: docs/reference/replication.md
+     * §6.
+     */
+    private Promise<Boolean> checkVirtualized(KvTransaction transaction) {
+        if (context.server().zoneDefaults().isVirtualized()) {
+            return Promise.ready(true);
+        }
+        return new Jobs(context).all(transaction).map(jobs -> {
+            if (jobs.stream().noneMatch(job -> job.spec().type().equals(ProducerJobs.TYPE))) {
+                throw SqlError.of(
+                                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                                "cannot replicate into a cluster that is not virtualized")
+                        .hint(
+                                "Run the statement on the standby, which must be a virtualized cluster.")
+                        .toException();
+            }
+            return true;
+        });
+    }
+
+    private Promise<Boolean> start(SourceUri uri) {
+        SourceClient source = new SourceClient(context, uri, List.of());
+        return source.create(
+                        statement.source().name(), Optional.empty(), options.expirationWindow())
+                .flatMap(
+                        stream -> addJob(uri, stream).recover(error -> undo(source, stream, error)))
+                .flatMap(added -> context.coordinator().ask(CoordinatorPort.RefreshSystem.INSTANCE))
+                .map(refreshed -> true);
+    }
+
+    private Promise<Boolean> addJob(SourceUri uri, SourceStream stream) {
+        Ingestions ingestions = new Ingestions(context);
+        long id = new Jobs(context).newId();
+        String description = Unparser.unparse(new ReplicationStatement.Create(
+                false,
+                statement.name(),
+                new ReplicationStatement.Source(statement.source().name(), uri.toString()),
+                statement.options()));
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> TenantData.add(transaction, statement.name())
+                                .then(destination -> {
+                                    IngestionPlan plan = plan(destination, uri, stream);
+                                    ingestions.create(
+                                            transaction,
+                                            id,
+                                            new TenantRecord(
+                                                    destination,
+                                                    statement.name().text(),
+                                                    DataState.ADD,
+                                                    ServiceMode.NONE),
+                                            plan,
+                                            IngestionState.initial(
+                                                    plan,
+                                                    ReplicatedSpans.of(plan.sourceTenant()),
+                                                    options.retentionOrDefault()),
+                                            description);
+                                }))
+                .then(destination -> ingestions.created(id, destination))
+                .map(destination -> true);
+    }
+
+    private IngestionPlan plan(TenantId destination, SourceUri uri, SourceStream stream) {
+        return new IngestionPlan(
+                destination,
+                uri.withPassword(),
+                statement.source().name(),
+                stream.tenant().cluster().toString(),
+                stream.tenant().record().id(),
+                stream.id(),
+                stream.start(),
+                false,
+                0);
+    }
+
+    /**
+     * After a commit of unknown outcome the ingestion job may exist, and then needs its producer.
+     */
+    private Promise<Boolean> undo(SourceClient source, SourceStream stream, SqlError error) {
+        if (error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
+            return Promise.failed(error);
+        }
+        boolean isIgnored = statement.isIfNotExists() && error.state() == SqlState.DUPLICATE_OBJECT;
+        return release(context, source, stream.id())
+                .flatMap(released -> isIgnored ? Promise.ready(false) : Promise.failed(error));
+    }
+
+    /** Cancels a producer job if the source answers soon. It never fails. */
+    static Promise<Boolean> release(ControlContext context, SourceClient source, long streamId) {
+        Promise<Boolean> first = Promise.pending();
+        for (Promise<?> end : List.<Promise<?>>of(
+                source.complete(streamId, false), context.timers().sleep(RELEASE_WAIT))) {
+            end.onComplete(outcome -> {
+                if (!first.isComplete()) {
+                    first.complete(true);
+                }
+            });
+        }
+        return first;
+    }
+}
