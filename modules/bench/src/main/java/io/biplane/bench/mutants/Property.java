@@ -30,6 +30,7 @@ record Property(String group, String name, Pattern failure) {
             invariant("no lease is served under after a later one", "under lease # after"),
             invariant("who serves has all acknowledged writes", "but a write at # was"),
             invariant("a lease starts after all that was served", "under a lease from"),
+            invariant("no write below a closed timestamp", "which has closed"),
             invariant("a lease ends with its process", "of its previous incarnation"),
             invariant("a leader lease rests on promises", "while a quorum is free"),
             invariant("commands apply under their own lease", "where lease # is in force"),

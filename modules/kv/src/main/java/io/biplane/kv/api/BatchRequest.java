@@ -15,7 +15,7 @@ import java.util.List;
  *     for one range
  * @param uncertainTo values above {@code readAt} up to here may have been written before the read
  *     began in real time and are answered by {@link BatchReply.Uncertain}; equal to {@code readAt}
- *     when there is no doubt
+ *     when there is no doubt, and zero for a {@linkplain #isHistorical historical} read
  * @param requests in order; reads see the writes before them in the batch
  * @param deadline writes take effect below it, or are answered by
  *     {@link BatchReply.DeadlineExceeded}; {@link Timestamp#MAX} for none. Source: CockroachDB
@@ -65,6 +65,11 @@ public record BatchRequest(
 
     public BatchRequest withEpoch(long token) {
         return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, token);
+    }
+
+    /** Whether it belongs to a transaction that reads at a fixed time of the past. */
+    public boolean isHistorical() {
+        return uncertainTo.isZero() && !readAt.isZero();
     }
 
     /** Whether any request writes. */

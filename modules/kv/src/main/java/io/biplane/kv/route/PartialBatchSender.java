@@ -13,7 +13,9 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.change.KvChange;
+import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.kv.KvConfig;
+import io.biplane.settings.registry.LiveSettings;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,8 @@ final class PartialBatchSender {
 
     private final RangeId metaRange;
     private final KvConfig.RoutingTimings timings;
+    private final LiveSettings settings;
+    private final HybridClock clock;
     private final RangeCache cache;
     private final SimRandom random;
     private final List<RouterOutput> outputs;
@@ -85,12 +89,15 @@ final class PartialBatchSender {
 
     PartialBatchSender(
             KvClientSetup setup,
+            HybridClock clock,
             RangeCache cache,
             SimRandom random,
             PeerHealth peers,
             List<RouterOutput> outputs) {
         this.metaRange = setup.metaRange().id();
         this.timings = setup.config().routing();
+        this.settings = setup.pace().settings();
+        this.clock = clock;
         this.cache = cache;
         this.random = random;
         this.outputs = outputs;
@@ -129,9 +136,12 @@ final class PartialBatchSender {
     }
 
     private void beginRound(PartialBatch partial, long nowNanos) {
+        Optional<NodeId> holder = knownLeaseholder(partial)
+                .filter(node -> !Buggify.at(BuggifyPoint.ROUTING_HOLDER_FORGOTTEN));
         partial.begin(
-                knownLeaseholder(partial)
-                        .filter(node -> !Buggify.at(BuggifyPoint.ROUTING_HOLDER_FORGOTTEN)),
+                FollowerReads.isLikely(partial.batch, settings, clock)
+                        ? FollowerReads.nearest(partial.range(), holder, nodes)
+                        : holder,
                 peers);
         if (partial.failedRounds() >= SEARCH_AFTER_ROUNDS
                 && partial.range().id().equals(metaRange)) {

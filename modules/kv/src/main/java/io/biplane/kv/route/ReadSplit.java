@@ -128,7 +128,10 @@ final class ReadSplit {
                         batch.txn(),
                         batch.readAt(),
                         batch.uncertainTo(),
-                        requests));
+                        requests,
+                        Timestamp.MAX,
+                        // Of all reads, only a follower's depends on the epoch.
+                        batch.isHistorical() ? batch.epoch() : 0));
     }
 
     private static KvRequest piece(Item item, Span range) {

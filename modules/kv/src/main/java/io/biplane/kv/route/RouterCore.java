@@ -102,6 +102,7 @@ final class RouterCore {
                 clock, change -> outputs.add(new RouterOutput.Emit(change)), "answer");
         this.partials = new PartialBatchSender(
                 setup,
+                clock,
                 cache,
                 random,
                 new PeerHealth(

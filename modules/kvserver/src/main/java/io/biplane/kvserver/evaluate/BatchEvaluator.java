@@ -70,6 +70,14 @@ public final class BatchEvaluator {
         isClosing |= !closed.isZero();
     }
 
+    /**
+     * Whether this replica has applied every rewrite of history that precedes the batch. A failover
+     * changes the past below closed timestamps, and ends with the fence of a new epoch.
+     */
+    public boolean hasHistoryFor(BatchRequest batch) {
+        return fences.hasReached(batch);
+    }
+
     /** No read was served above this; a cooperative transfer's start must not lie below it. */
     public Timestamp readSummary() {
         return cache.summary();

@@ -74,6 +74,11 @@ public final class Fences {
                 : Optional.empty();
     }
 
+    /** Whether this replica has applied the fence at which the batch's epoch began. */
+    boolean hasReached(BatchRequest batch) {
+        return epoch(batch.tenant()) >= batch.epoch();
+    }
+
     private long epoch(TenantId owner) {
         return engine.local(RangeRecords.fence(range, owner)).map(Fences::read).orElse(0L);
     }

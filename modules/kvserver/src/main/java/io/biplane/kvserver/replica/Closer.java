@@ -1,6 +1,8 @@
 package io.biplane.kvserver.replica;
 
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.route.FollowerReads;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.closed.ClosedUpdate;
 import io.biplane.kvserver.closed.ClosingRange;
@@ -47,7 +49,7 @@ final class Closer implements ClosingRange {
         return writes;
     }
 
-    boolean isClosing() {
+    private boolean isClosing() {
         return isStarting || !applied().closed().isZero();
     }
 
@@ -73,6 +75,15 @@ final class Closer implements ClosingRange {
                 isStarting = false;
             }
         });
+    }
+
+    /** The same for a read that a follower could have served, had the range closed its time. */
+    void startIfWanted(BatchRequest batch, Requests.Host host) {
+        NodeViews views = context.node().views();
+        if (FollowerReads.isEligible(batch, views.settings())
+                && views.closedTimestampTarget().isAfter(batch.readAt())) {
+            start(host);
+        }
     }
 
     /** Registers with the side transport once the applied state has a closed timestamp. */

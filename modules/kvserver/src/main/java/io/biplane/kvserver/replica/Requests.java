@@ -8,6 +8,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Lease;
@@ -16,6 +17,7 @@ import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.route.FollowerReads;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.apply.ApplyOutcome;
 import io.biplane.kvserver.apply.RangeState;
@@ -190,6 +192,10 @@ final class Requests {
     }
 
     private void admit(Parked request) {
+        if (needsNoLease(request.execute().batch())) {
+            enter(request.execute());
+            return;
+        }
         LeaseAdvice advice = leasing.advise();
         if (advice instanceof LeaseAdvice.Serve && group.isInstalling()) {
             park(request); // the next process would not know that this lease was served under
@@ -220,6 +226,17 @@ final class Requests {
             park(request);
             host.pursue(advice);
         }
+    }
+
+    /**
+     * Whether a batch is a follower read: nothing can change at its time, and all of it is here.
+     */
+    private boolean needsNoLease(BatchRequest batch) {
+        return FollowerReads.isEligible(batch, context.node().views().settings())
+                && !batch.readAt().isAfter(closer.closed())
+                && !group.isInstalling()
+                && evaluator.hasHistoryFor(batch)
+                && !garbage.mustLookFirst(batch, context.nowNanos(), clock().peek());
     }
 
     /**
@@ -262,7 +279,9 @@ final class Requests {
     private void enter(Replica.Execute execute) {
         Latches.Entered entered = execute.batch().requests().get(0) instanceof KvRequest.Admin
                 ? latches.enter(List.of(), List.of(Keyspace.ALL))
-                : latches.enter(execute.batch());
+                : needsNoLease(execute.batch())
+                        ? latches.enter(List.of(), List.of())
+                        : latches.enter(execute.batch());
         waiting.put(entered.ticket(), execute);
         if (context.services().isTracing()) {
             owners.put(entered.ticket(), execute.batch().txn());
@@ -300,7 +319,9 @@ final class Requests {
 
     private void evaluate(long ticket, Replica.Execute execute) {
         RangeState state = group.state().orElseThrow();
-        if (!leasing.maySatisfy() || group.isInstalling() || adminMustWait(execute)) {
+        boolean needsLease = !needsNoLease(execute.batch());
+        if (needsLease
+                && (!leasing.maySatisfy() || group.isInstalling() || adminMustWait(execute))) {
             release(ticket);
             admit(new Parked(execute, context.nowNanos() + patienceNanos()));
             return;
@@ -340,9 +361,12 @@ final class Requests {
         }
         Evaluation evaluation =
                 evaluator.evaluate(execute.batch(), state.descriptor(), clock().now());
-        context.observer().serves(context.self(), state, evaluation.at());
-        if (context.services().isMeasuring()) {
-            context.services().measured(new LeaseMeasurement.Served(context.range()));
+        if (needsLease) {
+            context.observer().serves(context.self(), state, evaluation.at());
+            if (context.services().isMeasuring()) {
+                context.services().measured(new LeaseMeasurement.Served(context.range()));
+            }
+            closer.startIfWanted(execute.batch(), host);
         }
         if (evaluation.effect().isPresent()) {
             closer.writes().track(ticket, evaluation.at());

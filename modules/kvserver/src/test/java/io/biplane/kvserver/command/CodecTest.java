@@ -35,6 +35,32 @@ import java.util.List;
  * by their bytes.
  */
 class CodecTest {
+    @Test
+    void when_aRangeClosesTimestamps_then_commandsAndAppliedStatesCarryThemAndOthersDoNotGrow() {
+        Timestamp closed = new Timestamp(7_000, 3);
+        ProposalId id = new ProposalId(1, 2, 3);
+        ByteWriter plain = new ByteWriter(64);
+        ByteWriter closing = new ByteWriter(64);
+        PayloadCodec.write(
+                plain, new ReplicatedCommand(id, 4, 5, WriteBatch.EMPTY, Trigger.None.INSTANCE));
+        PayloadCodec.write(
+                closing,
+                new ReplicatedCommand(id, 4, 5, WriteBatch.EMPTY, Trigger.None.INSTANCE, closed)
+                        .at(6));
+
+        assertThat(closing.length() - plain.length()).isEqualTo(12);
+        assertThat(PayloadCodec.readPayload(new ByteReader(closing.toBytes())))
+                .isInstanceOfSatisfying(
+                        ReplicatedCommand.class,
+                        read -> assertThat(read.closed()).isEqualTo(closed));
+        for (int format = 1; format <= RecordFormat.NEWEST; format++) {
+            for (Timestamp stored : List.of(Timestamp.ZERO, closed)) {
+                AppliedState state = new AppliedState(1, 2, 3, 4, stored);
+                assertThat(AppliedState.of(state.bytes(format), format)).isEqualTo(state);
+            }
+        }
+    }
+
     private final SimRandom random = new SimRandom(7, "codec");
 
     @Test

@@ -6,13 +6,16 @@ import static io.biplane.kvserver.fixture.KvCluster.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
 import io.biplane.kvserver.fixture.Counters;
 import io.biplane.kvserver.fixture.FeedReader;
 import io.biplane.kvserver.fixture.KvCluster;
@@ -22,11 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
  * Under random faults, a feed delivers what an export holds, each version before its resolution.
+ * Follower reads return what the leaseholder later returns for the same time.
  */
 class RangeFeedFaultsTest {
     private static final int NODES = 4;
@@ -61,13 +67,17 @@ class RangeFeedFaultsTest {
                 .setting(
                         "kv.closed_timestamp.target_duration",
                         List.of("1ms", "50ms", "3s").get(random.nextInt(3)));
-        try (KvCluster cluster = KvCluster.ready(spec)) {
+        try (KvCluster cluster = KvCluster.ready(spec).configure(Map.of())) {
             Timestamp start = ((BatchReply.Ok) cluster.put(1, ALL.start(), "0")).at();
             FeedReader feed = new FeedReader(cluster, 1, ALL, start);
             Counters counters = new Counters(cluster, 150 * MILLIS);
             for (int client = 0; client < 6; client++) {
                 counters.add(
                         KvCluster.key(client % 2, 10 + client * 15), 1 + client % NODES, NODES);
+            }
+            List<PastRead> reads = new ArrayList<>();
+            for (int read = 0; read < 200; read++) {
+                cluster.sim.after(read * 150 * MILLIS, () -> readThePast(cluster, random, reads));
             }
             for (int step = 0; step < 14; step++) {
                 strike(cluster, feed, random);
@@ -83,7 +93,41 @@ class RangeFeedFaultsTest {
             assertThat(feed.failures).isEmpty();
             assertThat(feed.frontier.min()).isGreaterThanOrEqualTo(end);
             assertThat(feed.assertEqualsExport()).isGreaterThan(50);
+            assertThat(reads).hasSizeGreaterThan(20);
+            for (PastRead read : List.copyOf(reads)) {
+                BatchReply again = cluster.ask(feed.node(), scan(cluster, read.at(), read.at()));
+                assertThat(print(read.reply())).as("at " + read.at()).isEqualTo(print(again));
+            }
         }
+    }
+
+    private record PastRead(Timestamp at, BatchReply reply) {}
+
+    private static void readThePast(KvCluster cluster, SimRandom random, List<PastRead> reads) {
+        int node = 1 + random.nextInt(NODES);
+        Timestamp at = Timestamp.of(
+                cluster.host(node).clock().wallNanos() - random.between(SECONDS, 5 * SECONDS));
+        cluster.call(node, scan(cluster, at, Timestamp.ZERO), reply -> {
+            if (reply instanceof BatchReply.Ok) {
+                reads.add(new PastRead(at, reply));
+            }
+        });
+    }
+
+    private static BatchRequest scan(KvCluster cluster, Timestamp at, Timestamp uncertainTo) {
+        return new BatchRequest(
+                TenantId.SYSTEM,
+                cluster.newTxn(1),
+                at,
+                uncertainTo,
+                List.of(new KvRequest.Scan(ALL, 100, false)));
+    }
+
+    private static List<String> print(BatchReply reply) {
+        return ((KvResponse.Rows) ((BatchReply.Ok) reply).responses().get(0))
+                .rows().stream()
+                        .map(row -> row.key() + "=" + Counters.number(row.value()))
+                        .toList();
     }
 
     private static void strike(KvCluster cluster, FeedReader feed, SimRandom random) {

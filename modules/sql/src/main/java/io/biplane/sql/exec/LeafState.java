@@ -7,6 +7,7 @@ import io.biplane.base.key.Timestamp;
  * transactions ({@code LeafTxnInputState}).
  *
  * @param readAt the instant of all reads
- * @param uncertainTo values above {@code readAt} up to here are in doubt
+ * @param uncertainTo values above {@code readAt} up to here are in doubt; zero for a transaction
+ *     that reads at a fixed time of the past
  */
 public record LeafState(Timestamp readAt, Timestamp uncertainTo) {}

@@ -54,6 +54,7 @@ public final class SessionFunctions {
             "string current_setting string",
             "string current_setting string bool",
             "name current_user",
+            "timestamptz follower_read_timestamp",
             "string format_type oid int8",
             "bool has_database_privilege name string",
             "bool has_database_privilege name name string",

@@ -123,6 +123,11 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
             return SystemTime.decimal(
                     running.map(KvTransaction::fixReadTime).orElseGet(server.environment()::now));
         }
+        if (function.equals("follower_read_timestamp")) {
+            return statementStartMicros
+                    - server.environment().followerReadLagMicros()
+                    - TimestampText.EPOCH_MICROS;
+        }
         return catalog().call(function, arguments);
     }
 

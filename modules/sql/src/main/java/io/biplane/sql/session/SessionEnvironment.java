@@ -23,6 +23,11 @@ public interface SessionEnvironment {
      */
     long uniqueRowId();
 
+    /** How far {@code follower_read_timestamp()} trails a statement's start; 0 without replicas. */
+    default long followerReadLagMicros() {
+        return 0;
+    }
+
     /** The release whose SQL is spoken. */
     default ClusterVersion release() {
         return Function.ALWAYS;

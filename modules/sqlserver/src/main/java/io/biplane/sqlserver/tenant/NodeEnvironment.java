@@ -2,6 +2,8 @@ package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.route.FollowerReads;
+import io.biplane.settings.registry.LiveSettings;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.session.SessionEnvironment;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
@@ -15,9 +17,12 @@ final class NodeEnvironment implements SessionEnvironment {
     private final TenantServerSetup setup;
     private final Users users;
     private final DescriptorLeases leases;
+    private final LiveSettings settings;
     private final UniqueIds rowIds;
 
-    NodeEnvironment(TenantServerSetup setup, Users users, DescriptorLeases leases) {
+    NodeEnvironment(
+            TenantServerSetup setup, Users users, DescriptorLeases leases, LiveSettings settings) {
+        this.settings = settings;
         this.setup = setup;
         this.users = users;
         this.leases = leases;
@@ -54,6 +59,11 @@ final class NodeEnvironment implements SessionEnvironment {
     @Override
     public long nowMicros() {
         return setup.services().wallNanos() / NANOS_PER_MICRO;
+    }
+
+    @Override
+    public long followerReadLagMicros() {
+        return FollowerReads.lagNanos(settings) / NANOS_PER_MICRO;
     }
 
     @Override

@@ -133,7 +133,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 context.messageAdapter(
                         CoordinatorClient.Answer.class,
                         TenantServerProtocol.CoordinatorAnswered::new));
-        NodeEnvironment environment = new NodeEnvironment(setup, state.users(), leases);
+        NodeEnvironment environment =
+                new NodeEnvironment(setup, state.users(), leases, state.live());
         Key tenantPrefix = KeyEncoding.tenantPrefix(tenant.id().value());
         TenantSql sql = TenantSql.create(
                 new TenantIdentity(tenant.id().value(), tenant.name()), tenantPrefix, environment);

@@ -82,7 +82,7 @@ final class OptimisticTransaction implements KvTransaction {
     OptimisticTransaction(KvPort port, TxnOptions options) {
         this.port = port;
         this.options = options;
-        options.asOf().ifPresent(at -> snapshot = new Snapshot(at, at));
+        options.asOf().ifPresent(at -> snapshot = new Snapshot(at, Timestamp.ZERO));
     }
 
     @Override
