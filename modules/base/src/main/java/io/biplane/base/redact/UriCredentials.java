@@ -25,7 +25,11 @@ public final class UriCredentials {
         if (!text.contains("://")) {
             return text;
         }
-        String withoutPasswords = USER_INFO.matcher(text).replaceAll("$1redacted");
-        return PARAMETER.matcher(withoutPasswords).replaceAll("$1redacted");
+        return redactParameters(USER_INFO.matcher(text).replaceAll("$1redacted"));
+    }
+
+    /** The same for query parameters only, in any part of a URI. */
+    public static String redactParameters(String text) {
+        return PARAMETER.matcher(text).replaceAll("$1redacted");
     }
 }

@@ -69,7 +69,7 @@ public final class Console {
                 simulation.egress().send(CHANNEL, new ConsoleOutput(number, text, true, isError));
         String trimmed = line.strip();
         if (trimmed.equals(ESCAPED_PASSWORD)) {
-            answer.error("a step that sets a password cannot have backslashes or doubled quotes;"
+            answer.error("a step with a password cannot have backslashes or doubled quotes;"
                     + " type the statement at the prompt: ALTER USER ada PASSWORD 'it''s'");
             return;
         }

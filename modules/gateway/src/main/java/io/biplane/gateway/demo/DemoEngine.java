@@ -8,6 +8,7 @@ import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.recording.UnreadableRecording;
 import io.biplane.gateway.secret.Passwords;
+import io.biplane.gateway.secret.StandIns;
 import io.biplane.gateway.tls.ServerCertificate;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
@@ -107,7 +108,7 @@ public final class DemoEngine implements LiveEngine {
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList()) {
             // Longest first: replacing a line inside a longer one would hide the longer one.
-            flags = flags.replace(line, Passwords.replaceInLine(line));
+            flags = flags.replace(line, Passwords.replaceInLine(line, new StandIns()));
         }
         return flags;
     }

@@ -8,13 +8,16 @@ import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.folder.RealFolder;
 import io.biplane.gateway.http.WebConsole;
 import io.biplane.gateway.recording.Mark;
+import io.biplane.gateway.recording.PasswordMatch;
 import io.biplane.gateway.recording.Recorder;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.secret.Passwords;
+import io.biplane.gateway.secret.StandIns;
 import io.biplane.gateway.socket.SocketServer;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.sql.user.ScramVerifier;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 
@@ -43,6 +46,7 @@ public final class LiveSession implements AutoCloseable {
     private final Listener listener;
     private final WallClock clock = WallClock.system();
     private final Exchanges exchanges = new Exchanges();
+    private final StandIns standIns = new StandIns();
     private final SessionWorld world;
     private final PacerTempo tempo;
     private final SocketServer sockets;
@@ -107,16 +111,23 @@ public final class LiveSession implements AutoCloseable {
                             this::type)));
         }
         PacerTempo[] made = new PacerTempo[1];
-        this.world = new SessionWorld(plan, homes -> made[0] = tempo(homes));
+        List<Integer> firstPorts =
+                endpoints.stream().map(cluster -> cluster.ports().first()).toList();
+        this.world = new SessionWorld(
+                plan,
+                new SourceUris(firstPorts, this::isPassword),
+                homes -> made[0] = tempo(homes));
         this.tempo = made[0];
         this.serveFiles = world.folder()
                 .map(boundary -> boundary.serveFrom(
                         new RealFolder(Path.of(plan.externalIoDir().orElseThrow()))));
         this.recorder = new Recorder(recording, plan, listener::trouble);
+        recorder.firstPorts(firstPorts);
         Simulation simulation = world.simulation();
         this.sockets = new SocketServer(
                 input -> simulation.inbox().submit(Border.CHANNEL, input),
-                endpoints.get(0).encryption().get());
+                endpoints.get(0).encryption().get(),
+                standIns);
         simulation.inbox().recordTo(this::letIn);
         world.border().onOutput(this::leaves);
         world.console().onOutput(output -> {
@@ -187,6 +198,13 @@ public final class LiveSession implements AutoCloseable {
                 .toList();
     }
 
+    private boolean isPassword(ScramVerifier verifier, String given) {
+        return standIns.matches(
+                verifier,
+                given,
+                (standIn, text) -> recorder.match(new PasswordMatch(standIn, text)));
+    }
+
     private void letIn(RecordedInput input) {
         recorder.input(input);
         if (input.payload() instanceof BorderInput border) {
@@ -227,7 +245,7 @@ public final class LiveSession implements AutoCloseable {
      * @return the line's number: from 1, in the order they are typed, whoever types
      */
     public long type(String line) {
-        String recordable = Passwords.replaceInLine(line);
+        String recordable = Passwords.replaceInLine(line, standIns);
         synchronized (typed) {
             world.simulation().inbox().submit(Console.CHANNEL, recordable);
             return typed.incrementAndGet();

@@ -43,10 +43,13 @@ final class SessionWorld implements AutoCloseable {
      * @param tempo made of the clusters and their default virtual clusters, before they are booted
      * @throws IllegalArgumentException when the plan's scenario has mistakes
      */
-    SessionWorld(SessionPlan plan, Function<Map<SimCluster, String>, Tempo> tempo) {
+    SessionWorld(
+            SessionPlan plan, SourceUris uris, Function<Map<SimCluster, String>, Tempo> tempo) {
         Scenario scenario = scenario(plan);
         this.run = new LiveRun(scenario, news);
         SimClusters clusters = run.clusters();
+        uris.applyTo(clusters);
+        clusters.addresses().aliasesOnly();
         LinkSpec link = LinkSpec.of(scenario.environment().network().clients());
         Map<SimCluster, String> homes = new LinkedHashMap<>();
         for (int i = 0; i < clusters.all().size(); i++) {

@@ -10,6 +10,8 @@ import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.port.ConnectionSecrets;
 
+import java.util.List;
+
 /**
  * How entries of a recording are written. The first byte tells what one is; new kinds get new
  * numbers.
@@ -18,6 +20,8 @@ import io.biplane.sqlserver.port.ConnectionSecrets;
  *   1 plan    format version, then the plan
  *   2 mark    steps, instant, digest
  *   3 input   steps before it, instant, channel, kind of payload, payload
+ *   4 match   a stand-in for a password, the verifier that it matched
+ *   5 ports   for each cluster, the SQL port of its first node
  * </pre>
  */
 final class Entries {
@@ -27,6 +31,8 @@ final class Entries {
     private static final int PLAN = 1;
     private static final int MARK = 2;
     private static final int INPUT = 3;
+    private static final int MATCH = 4;
+    private static final int PORTS = 5;
 
     private static final int TEXT = 0;
     /** Read only, like {@link #CONNECTED_LOCALLY}: a connection without its secrets. */
@@ -54,6 +60,20 @@ final class Entries {
                 .varint(mark.atNanos())
                 .i64(mark.digest())
                 .toBytes();
+    }
+
+    static byte[] of(PasswordMatch match) {
+        return new ByteWriter(256)
+                .u8(MATCH)
+                .text(match.standIn())
+                .text(match.verifier())
+                .toBytes();
+    }
+
+    static byte[] ofPorts(List<Integer> firstPorts) {
+        ByteWriter out = new ByteWriter(16).u8(PORTS);
+        firstPorts.forEach(out::varint);
+        return out.toBytes();
     }
 
     static byte[] of(RecordedInput input) {
@@ -107,6 +127,12 @@ final class Entries {
             session.mark(new Mark(in.varint(), in.varint(), in.i64()));
         } else if (kind == INPUT) {
             session.input(new RecordedInput(in.varint(), in.varint(), in.text(), payload(in)));
+        } else if (kind == MATCH) {
+            session.match(new PasswordMatch(in.text(), in.text()));
+        } else if (kind == PORTS) {
+            while (!in.atEnd()) {
+                session.firstPort(in.varint32());
+            }
         } else {
             throw new UnreadableRecording("it has an entry of unknown kind " + kind);
         }

@@ -20,14 +20,22 @@ import java.util.Optional;
  *
  * @param inputs in order, all of them before {@code end}
  * @param marks in order, at least one
+ * @param firstPorts the SQL port of each cluster's first node; none in older recordings
  */
-public record RecordedSession(SessionPlan plan, List<RecordedInput> inputs, List<Mark> marks) {
+public record RecordedSession(
+        SessionPlan plan,
+        List<RecordedInput> inputs,
+        List<Mark> marks,
+        List<Integer> firstPorts,
+        List<PasswordMatch> matches) {
     /** Begins every frame, hence every recording. Source: {@code kernel.record.Frame}. */
     private static final int MAGIC = 0x4250_5246;
 
     public RecordedSession {
         inputs = List.copyOf(inputs);
         marks = List.copyOf(marks);
+        firstPorts = List.copyOf(firstPorts);
+        matches = List.copyOf(matches);
     }
 
     /** How far the session is known. */
@@ -94,6 +102,8 @@ public record RecordedSession(SessionPlan plan, List<RecordedInput> inputs, List
         private final List<SessionPlan> plans = new ArrayList<>();
         private final List<RecordedInput> inputs = new ArrayList<>();
         private final List<Mark> marks = new ArrayList<>();
+        private final List<Integer> firstPorts = new ArrayList<>();
+        private final List<PasswordMatch> matches = new ArrayList<>();
         /** Inputs before the last mark. */
         private int markedCount;
 
@@ -110,11 +120,20 @@ public record RecordedSession(SessionPlan plan, List<RecordedInput> inputs, List
             inputs.add(read);
         }
 
+        void firstPort(int read) {
+            firstPorts.add(read);
+        }
+
+        void match(PasswordMatch read) {
+            matches.add(read);
+        }
+
         RecordedSession build() {
             if (plans.isEmpty() || marks.isEmpty()) {
                 throw new UnreadableRecording("it ends before the session began");
             }
-            return new RecordedSession(plans.get(0), inputs.subList(0, markedCount), marks);
+            return new RecordedSession(
+                    plans.get(0), inputs.subList(0, markedCount), marks, firstPorts, matches);
         }
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -70,6 +71,16 @@ public final class Recorder implements AutoCloseable {
     /** Keeps an input; any thread, at once. */
     public void input(RecordedInput input) {
         orders.add(new Append(Entries.of(input)));
+    }
+
+    /** Keeps the SQL port of each cluster's first node; before the first mark. */
+    public void firstPorts(List<Integer> ports) {
+        orders.add(new Append(Entries.ofPorts(ports)));
+    }
+
+    /** Keeps the result of a password check, for the steps before the next mark. */
+    public void match(PasswordMatch match) {
+        orders.add(new Append(Entries.of(match)));
     }
 
     /** Keeps where the session is; only with one behind it an input counts. */

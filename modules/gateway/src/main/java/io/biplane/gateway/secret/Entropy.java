@@ -6,6 +6,7 @@ import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.port.ConnectionSecrets;
 
 import java.security.SecureRandom;
+import java.util.HexFormat;
 
 /** Values from {@link SecureRandom}, which the seed does not determine. Any thread. */
 public final class Entropy {
@@ -23,6 +24,11 @@ public final class Entropy {
     public static ScramVerifier verifier(String password) {
         return ScramVerifier.of(
                 password, bytes(ScramVerifier.SALT_BYTES), ScramVerifier.ITERATIONS);
+    }
+
+    /** 128 random bits in hexadecimal. */
+    static String token() {
+        return HexFormat.of().formatHex(bytes(16));
     }
 
     private static byte[] bytes(int count) {

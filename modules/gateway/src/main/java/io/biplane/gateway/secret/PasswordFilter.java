@@ -26,6 +26,7 @@ public final class PasswordFilter {
     /** Never valid in UTF-8. */
     private static final int INVALID_BYTE = 0xFF;
 
+    private final StandIns standIns;
     private final LoginWatch login = new LoginWatch();
 
     /** The header being read. While a body is read, it still has that message's type at index 0. */
@@ -57,6 +58,10 @@ public final class PasswordFilter {
         HOLD,
         /** Replaced by zeros: it may hold a password, and the server discards it anyway. */
         BLANK
+    }
+
+    public PasswordFilter(StandIns standIns) {
+        this.standIns = standIns;
     }
 
     /** Whether all that was added has been taken or is held, so that more may be added. */
@@ -173,7 +178,7 @@ public final class PasswordFilter {
         int from = type == 'P' ? Math.min(endOfText(body, 0) + 1, body.length) : 0;
         int to = endOfText(body, from);
         String sql = new String(body, from, to - from, UTF_8);
-        PasswordLiterals.Replaced replaced = Passwords.replaceInSql(sql);
+        PasswordLiterals.Replaced replaced = Passwords.replaceInSql(sql, standIns);
         hasPasswordParameter |= type == 'P' && replaced.hasParameter();
         if (replaced.sql().equals(sql)) {
             return body;

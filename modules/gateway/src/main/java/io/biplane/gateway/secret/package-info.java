@@ -3,7 +3,8 @@
  *
  * <p>Entry types: {@link io.biplane.gateway.secret.Entropy} draws cancel secrets, nonces and salts.
  * {@link io.biplane.gateway.secret.PasswordFilter} and {@link io.biplane.gateway.secret.Passwords}
- * replace passwords by their verifiers.
+ * replace passwords by their verifiers, and {@link io.biplane.gateway.secret.StandIns} holds those
+ * of replication URIs.
  *
  * <p>All of it happens before an input enters the simulation. The trace hashes the input, so a
  * replay needs exactly the bytes that entered.

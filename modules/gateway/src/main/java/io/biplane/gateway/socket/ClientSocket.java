@@ -33,7 +33,7 @@ final class ClientSocket {
     private final SelectionKey key;
     private final ClientChannel client;
     private final Consumer<BorderInput> inputs;
-    private final PasswordFilter filter = new PasswordFilter();
+    private final PasswordFilter filter;
     private final ArrayDeque<ByteBuffer> unwritten = new ArrayDeque<>();
     /** Of the client's bytes, those the server has not taken. */
     private int untakenCount;
@@ -51,7 +51,12 @@ final class ClientSocket {
     }
 
     ClientSocket(
-            long number, SelectionKey key, ClientChannel client, Consumer<BorderInput> inputs) {
+            long number,
+            SelectionKey key,
+            ClientChannel client,
+            PasswordFilter filter,
+            Consumer<BorderInput> inputs) {
+        this.filter = filter;
         this.number = number;
         this.key = key;
         this.client = client;

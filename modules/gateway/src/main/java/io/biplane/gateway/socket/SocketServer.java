@@ -3,6 +3,8 @@ package io.biplane.gateway.socket;
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.secret.Entropy;
+import io.biplane.gateway.secret.PasswordFilter;
+import io.biplane.gateway.secret.StandIns;
 import io.biplane.gateway.tls.ClientChannel;
 import io.biplane.gateway.tls.PlainChannel;
 import io.biplane.gateway.tls.StartupChannel;
@@ -41,6 +43,7 @@ public final class SocketServer implements AutoCloseable {
     private static final int BACKLOG = 1_024;
 
     private final Entropy entropy = new Entropy();
+    private final StandIns standIns;
     private final Selector selector;
     private final Consumer<BorderInput> inputs;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -70,7 +73,9 @@ public final class SocketServer implements AutoCloseable {
      * @param inputs is told what clients do, on the sockets' thread
      * @param encryption what clients that ask for TLS get; with none the request is passed on
      */
-    public SocketServer(Consumer<BorderInput> inputs, Optional<SSLContext> encryption) {
+    public SocketServer(
+            Consumer<BorderInput> inputs, Optional<SSLContext> encryption, StandIns standIns) {
+        this.standIns = standIns;
         this.inputs = inputs;
         this.encryption = encryption;
         try {
@@ -214,8 +219,8 @@ public final class SocketServer implements AutoCloseable {
             }
             long number = ++lastConnection;
             SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-            ClientSocket connection =
-                    new ClientSocket(number, key, channel(channel, isLocal), inputs);
+            ClientSocket connection = new ClientSocket(
+                    number, key, channel(channel, isLocal), new PasswordFilter(standIns), inputs);
             key.attach(connection);
             connections.put(number, connection);
             inputs.accept(new BorderInput.Connected(

@@ -56,7 +56,8 @@ class BalancedCancelTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void when_theClientClosesAtOnce_then_theStatementIsCancelled(boolean isNodeKilled) {
-        try (SessionWorld started = new SessionWorld(Sessions.plan(1), cluster -> Tempo.NONE)) {
+        try (SessionWorld started =
+                new SessionWorld(Sessions.plan(1), SourceUris.NONE, cluster -> Tempo.NONE)) {
             world = started;
             world.border().onOutput(output -> {
                 if (output instanceof BorderOutput.Sent sent) {

@@ -36,15 +36,23 @@ final class RawClient implements AutoCloseable {
 
     /** Connects and sends the startup packet. */
     RawClient(int port, String user) throws IOException {
+        this(port, user, "demoapp");
+    }
+
+    RawClient(int port, String user, String virtualCluster) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout(60_000);
         in = new DataInputStream(socket.getInputStream());
-        send(startup(user));
+        send(startup(user, virtualCluster));
     }
 
     static byte[] startup(String user) {
-        byte[] parameters = ("user\0" + user
-                        + "\0database\0defaultdb\0options\0-ccluster=demoapp\0\0")
+        return startup(user, "demoapp");
+    }
+
+    private static byte[] startup(String user, String virtualCluster) {
+        byte[] parameters = ("user\0" + user + "\0database\0defaultdb\0options\0-ccluster="
+                        + virtualCluster + "\0\0")
                 .getBytes(UTF_8);
         return ByteBuffer.allocate(8 + parameters.length)
                 .putInt(8 + parameters.length)

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.biplane.gateway.live.RawClient.Challenge;
 import io.biplane.gateway.recording.RecordedSession;
+import io.biplane.gateway.secret.Entropy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -127,6 +128,48 @@ class SessionSecretsTest {
 
         assertThat(Files.readString(recording, ISO_8859_1).replace(" ", ""))
                 .contains("CREATEUSERsimple")
+                .doesNotContain("hush");
+        replay(recording);
+    }
+
+    /** Creating an external connection logs in to its cluster, here the session's own. */
+    @Test
+    void when_aReplicationUriHasAPassword_then_itIsCheckedAndReplayedButNotRecorded()
+            throws Exception {
+        Path recording = folder.resolve("session");
+        String create = "CREATE EXTERNAL CONNECTION IF NOT EXISTS c AS 'postgresql://%s'";
+        String right = "u:hush%201+%40@";
+        String created = "CREATE EXTERNAL CONNECTION";
+        try (LiveSession session = start(recording);
+                RawClient root = new RawClient(port, "root", "system")) {
+            root.untilReady();
+            root.query("CREATE USER u PASSWORD '" + Entropy.verifier("hush 1+@") + "'");
+            typist.type(session, "\\vc use system");
+
+            assertThat(root.query(create.formatted(right + "127.0.0.1:" + port)))
+                    .contains(created);
+            assertThat(extended(root, create.formatted(right + "localhost:" + (port - 1)), "\0\0"))
+                    .contains(created);
+            assertThat(typist.type(session, create.formatted(right + "[::1]:" + (port + 2))))
+                    .isEqualTo(created);
+            assertThat(root.query(create.formatted("u@localhost:" + port + "?password=hush+1%2B@")))
+                    .contains(created);
+
+            assertThat(root.query(create.formatted("u:hush-wrong@127.0.0.1:" + port)))
+                    .contains("28P01");
+            assertThat(root.query(create.formatted("u:hush%zz@127.0.0.1:" + port)))
+                    .contains("invalid replication URI");
+            assertThat(extended(root, "CREATE EXTERNAL CONNECTION c AS $1", "\0\1\0\0\0\4hush"))
+                    .contains("42601");
+            for (String elsewhere :
+                    List.of("127.0.0.1:" + (port + 3), "n1", "source.invalid:" + port)) {
+                assertThat(root.query(create.formatted(right + elsewhere)))
+                        .contains("no such host");
+            }
+        }
+
+        assertThat(Files.readString(recording, ISO_8859_1))
+                .contains("u:stand-in-")
                 .doesNotContain("hush");
         replay(recording);
     }

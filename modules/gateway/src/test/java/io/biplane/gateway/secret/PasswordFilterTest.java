@@ -21,7 +21,7 @@ class PasswordFilterTest {
     private static final String STARTUP = i32(9) + i32(196_608) + "\0";
     private static final String AUTHENTICATION_OK = message('R', i32(0));
 
-    private final PasswordFilter filter = new PasswordFilter();
+    private final PasswordFilter filter = new PasswordFilter(new StandIns());
 
     private static String i32(int value) {
         return new String(ByteBuffer.allocate(4).putInt(value).array(), ISO_8859_1);

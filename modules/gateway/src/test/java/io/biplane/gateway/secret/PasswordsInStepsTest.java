@@ -11,10 +11,15 @@ class PasswordsInStepsTest {
             strings = {
                 "CREATE\\nUSER ann PASSWORD 'sekret'",
                 "CREATE /* x */ USER ann PASSWORD 'sekret'",
+                "ALTER VIRTUAL CLUSTER a START REPLICATION OF b ON 'postgresql://u:a/sekret@h'",
+                "CREATE EXTERNAL CONNECTION c AS 'postgres://u:sekret@h'; ALTER USER u PASSWORD 'sekret'",
+                "CREATE EXTERNAL CONNECTION c AS 'postgres://u:it''s sekret@h'",
                 "SELECT 1;\\nALTER USER ann PASSWORD 'sekret'"
             })
     void when_aStepSetsAPassword_then_theRecordedLineLacksIt(String statement) {
         String line = "\\fault sql: { statement: \"" + statement + "\" }, id: create";
-        assertThat(Passwords.replaceInLine(line)).startsWith("\\fault").doesNotContain("sekret");
+        assertThat(Passwords.replaceInLine(line, new StandIns()))
+                .startsWith("\\fault")
+                .doesNotContain("sekret");
     }
 }

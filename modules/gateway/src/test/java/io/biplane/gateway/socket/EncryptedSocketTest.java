@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
+import io.biplane.gateway.secret.StandIns;
 import io.biplane.gateway.tls.ServerCertificate;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
@@ -57,7 +58,7 @@ class EncryptedSocketTest {
     @BeforeEach
     void listen() throws Exception {
         SSLContext context = ServerCertificate.prepare(folder, host).get().context();
-        server = new SocketServer(inputs::add, Optional.of(context));
+        server = new SocketServer(inputs::add, Optional.of(context), new StandIns());
         try (ServerSocket probe = new ServerSocket(0, 1, host)) {
             port = probe.getLocalPort();
         }

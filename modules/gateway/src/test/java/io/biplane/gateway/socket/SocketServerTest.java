@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.border.BorderOutput;
+import io.biplane.gateway.secret.StandIns;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
 
@@ -31,7 +32,8 @@ class SocketServerTest {
     private static final int WINDOW = PortProtocol.WINDOW_BYTES;
 
     private final LinkedBlockingQueue<BorderInput> inputs = new LinkedBlockingQueue<>();
-    private final SocketServer server = new SocketServer(inputs::add, Optional.empty());
+    private final SocketServer server =
+            new SocketServer(inputs::add, Optional.empty(), new StandIns());
     private final InetAddress host = InetAddress.getLoopbackAddress();
 
     @AfterEach

@@ -81,7 +81,7 @@ public final class PasswordLiterals {
         }
     }
 
-    private static boolean isString(int type) {
+    static boolean isString(int type) {
         return type == BiplaneSqlLexer.STRING_LITERAL || type == BiplaneSqlLexer.ESCAPE_STRING;
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.base.redact.UriCredentials;
+import io.biplane.sql.error.SqlException;
 
 import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
@@ -10,55 +11,141 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Redacts the credentials in the storage URIs of a script. The statements keep their effect,
- * because credentials are ignored. Other statements are unchanged: a URI in them is a user's data.
+ * Removes the credentials from the URIs of a script. Those of storage are redacted, which has no
+ * effect because they are ignored. The password of a replication URI is replaced. Other statements
+ * are unchanged: a URI in them is a user's data.
  *
  * <p>It works on tokens, because a statement that does not parse can hold real credentials too.
  */
 @NullMarked
 public final class UriLiterals {
-    /** The first two words of the statements that take a storage URI, supported or not. */
+    /** The first two words of the statements that take a URI, supported or not. */
     private static final Pattern TAKES_URI = Pattern.compile(
-            "(?is)(backup|restore|import|export) .*|(create|alter) (external|schedule|backup|changefeed)");
+            "(?is)(backup|restore|import|export) .*|(create|alter) (external|schedule|backup|changefeed|virtual|tenant)");
 
     /** Two words anywhere, as in CockroachDB's {@code SELECT * FROM [SHOW BACKUP …]}. */
-    private static final Pattern SHOWS_BACKUP = Pattern.compile("(?i)show backups?");
+    private static final Pattern ANYWHERE = Pattern.compile("(?i)show backups?|replication of");
+
+    /** Only scripts with one of these are split into tokens. */
+    private static final Pattern MAY_HAVE_URI = Pattern.compile("(?i)://|replication|external");
+
+    /**
+     * The password ends at the last {@code @} before the host. One with an unencoded slash,
+     * question mark or hash has no such end, and reaches to the last {@code @} of all.
+     */
+    private static final Pattern SOURCE_URI = Pattern.compile(
+            "(?is)(?<scheme>\\s*+postgres(?:ql)?://)"
+                    + "(?:(?<user>[^:/?@]*+:)(?<password>[^/?#]+(?=@[\\w.:\\[\\]-]++(?:[/?]|$))|.+(?=@)))?(?<rest>.*)");
+
+    private static final Pattern PASSWORD_PARAMETER = Pattern.compile("(?s)([?&]password=)(.+)");
 
     private UriLiterals() {}
 
-    public static String redact(String sql) {
-        if (UriCredentials.redact(sql).equals(sql)) {
-            return sql;
+    /** @param substitute maps a password, still percent-encoded, to the text that replaces it */
+    public static PasswordLiterals.Replaced replace(String sql, UnaryOperator<String> substitute) {
+        if (!MAY_HAVE_URI.matcher(sql).find()) {
+            return new PasswordLiterals.Replaced(sql, false);
         }
         CharStream text = CharStreams.fromString(sql);
         BiplaneSqlLexer lexer = new BiplaneSqlLexer(text);
         lexer.removeErrorListeners();
-        StringBuilder redacted = new StringBuilder();
-        List<String> words = new ArrayList<>();
+        StringBuilder replaced = new StringBuilder();
+        List<Token> tokens = new ArrayList<>();
+        boolean hasParameter = false;
         int start = 0;
         Token token;
         do {
             token = lexer.nextToken();
             if (token.getType() == BiplaneSqlLexer.SEMICOLON || token.getType() == Token.EOF) {
-                String statement = text.getText(Interval.of(start, token.getStartIndex() - 1));
-                redacted.append(takesUri(words) ? UriCredentials.redact(statement) : statement);
+                Interval statement = Interval.of(start, token.getStartIndex() - 1);
+                boolean takesUri = takesUri(tokens);
+                replaced.append(
+                        takesUri
+                                ? replace(text, statement, tokens, substitute)
+                                : text.getText(statement));
+                hasParameter |= takesUri && hasUriParameter(tokens);
                 start = token.getStartIndex();
-                words.clear();
+                tokens.clear();
             } else if (token.getChannel() == Token.DEFAULT_CHANNEL) {
-                words.add(token.getText());
+                tokens.add(token);
             }
         } while (token.getType() != Token.EOF);
-        return redacted.toString();
+        return new PasswordLiterals.Replaced(replaced.toString(), hasParameter);
     }
 
-    private static boolean takesUri(List<String> words) {
-        for (int i = 1; i < words.size(); i++) {
-            String pair = words.get(i - 1) + " " + words.get(i);
+    private static String replace(
+            CharStream text,
+            Interval statement,
+            List<Token> tokens,
+            UnaryOperator<String> substitute) {
+        StringBuilder replaced = new StringBuilder();
+        int copied = statement.a;
+        for (Token token : tokens) {
+            Optional<Matcher> uri = value(token).map(SOURCE_URI::matcher).filter(Matcher::matches);
+            if (uri.isPresent()) {
+                String value = sourceUri(uri.get(), substitute);
+                replaced.append(UriCredentials.redact(
+                                text.getText(Interval.of(copied, token.getStartIndex() - 1))))
+                        .append("'" + value.replace("'", "''") + "'");
+                copied = token.getStopIndex() + 1;
+            }
+        }
+        return replaced + UriCredentials.redact(text.getText(Interval.of(copied, statement.b)));
+    }
+
+    private static String sourceUri(Matcher parts, UnaryOperator<String> substitute) {
+        StringBuilder uri = new StringBuilder(parts.group("scheme"));
+        if (parts.group("password") != null) {
+            uri.append(parts.group("user")).append(substitute.apply(parts.group("password")));
+        }
+        for (String piece : parts.group("rest").split("(?=[?&])", -1)) {
+            Matcher password = PASSWORD_PARAMETER.matcher(piece);
+            // In a query, a plus sign stands for a space.
+            uri.append(
+                    password.matches()
+                            ? password.group(1)
+                                    + substitute.apply(password.group(2).replace("+", "%20"))
+                            : UriCredentials.redactParameters(piece));
+        }
+        return uri.toString();
+    }
+
+    /** The value of a well-formed string literal. */
+    private static Optional<String> value(Token token) {
+        try {
+            return PasswordLiterals.isString(token.getType())
+                    ? Optional.of(Names.string(token))
+                    : Optional.empty();
+        } catch (SqlException invalidEscape) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean takesUri(List<Token> tokens) {
+        for (int i = 1; i < tokens.size(); i++) {
+            String pair = tokens.get(i - 1).getText() + " " + tokens.get(i).getText();
             if (i == 1 && TAKES_URI.matcher(pair).matches()
-                    || SHOWS_BACKUP.matcher(pair).matches()) {
+                    || ANYWHERE.matcher(pair).matches()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Whether a placeholder stands for the URI of a source or connection. The parser rejects it.
+     */
+    private static boolean hasUriParameter(List<Token> tokens) {
+        for (int i = 1; i < tokens.size(); i++) {
+            int before = tokens.get(i - 1).getType();
+            if (tokens.get(i).getType() == BiplaneSqlLexer.PLACEHOLDER
+                    && (before == BiplaneSqlLexer.ON || before == BiplaneSqlLexer.AS)) {
                 return true;
             }
         }

@@ -2,7 +2,9 @@ package io.biplane.sql.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In each script, {@code HUSH} must be redacted and {@code DATA} must stay. */
@@ -18,6 +20,41 @@ class UriLiteralsTest {
                 "CREATE SCHEDULE FOR BACKUP INTO 's3://b?AWS_SECRET_ACCESS_KEY=HUSH' RECURRING '@daily'"
             })
     void when_aScriptHasUris_then_onlyThoseOfStorageLoseTheirCredentials(String sql) {
-        assertThat(UriLiterals.redact(sql)).isEqualTo(sql.replace("HUSH", "redacted"));
+        assertThat(UriLiterals.replace(sql, password -> "unused").sql())
+                .isEqualTo(sql.replace("HUSH", "redacted"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'postgresql://u:%s@h:1?x=a@b'  | p%40ss
+            alter tenant a start replication of b on 'postgres://u:%s@[::1]:1/db'            | p@ss
+            CREATE EXTERNAL CONNECTION c AS 'postgresql://u:%s@h'; SELECT 'postgres://u:x@h' | a b/c?d#e
+            CREATE EXTERNAL CONNECTION c AS 'postgresql://h:1?user=u&password=%s&x=y'        | p%26ss
+            CRATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'postgresql://u:%s@h' nonsense  | typo
+            """)
+    void when_aSourceUriHasAPassword_then_allOfItIsReplaced(String sql, String password) {
+        assertThat(UriLiterals.replace(sql.formatted(password), found -> "<" + found + ">")
+                        .sql())
+                .isEqualTo(sql.formatted("<" + password + ">"));
+    }
+
+    @Test
+    void when_aLiteralHasEscapes_then_thePasswordIsItsValue() {
+        String sql = "CREATE EXTERNAL CONNECTION c AS e'postgresql:\\x2f/u:it''s@h?sslkey=HUSH'";
+
+        assertThat(UriLiterals.replace(sql, found -> found.equals("it's") ? "x" : "wrong")
+                        .sql())
+                .isEqualTo("CREATE EXTERNAL CONNECTION c AS 'postgresql://u:x@h?sslkey=redacted'");
+    }
+
+    @Test
+    void when_aPlaceholderStandsForTheUri_then_thatIsReported() {
+        assertThat(UriLiterals.replace(
+                                "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON $1", found -> "")
+                        .hasParameter())
+                .isTrue();
+        assertThat(UriLiterals.replace("SELECT 1 FROM external JOIN t ON $1", found -> "")
+                        .hasParameter())
+                .isFalse();
     }
 }
