@@ -10,6 +10,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sql.types.Null;
+import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.math.BigDecimal;
@@ -41,11 +42,17 @@ final class ReplicationPair implements AutoCloseable {
 
     final SimClusters clusters;
     final List<TraceEvent.StateChanged> changes = new ArrayList<>();
+    private final List<ReplicationMeasurement> measurements = new ArrayList<>();
 
     ReplicationPair(ClusterConfig primary, ClusterConfig standby) {
         sim.trace().onStateChange(event -> {
             if (event instanceof TraceEvent.StateChanged changed) {
                 changes.add(changed);
+            }
+        });
+        sim.trace().onMeasurement((host, measurement) -> {
+            if (measurement instanceof ReplicationMeasurement own) {
+                measurements.add(own);
             }
         });
         clusters = SimClusters.create(sim, List.of(primary.named("east"), standby.named("west")));
@@ -125,7 +132,7 @@ final class ReplicationPair implements AutoCloseable {
     List<String> jobs(String system) {
         return rows(
                 system,
-                "SELECT status || error FROM [SHOW JOBS] WHERE job_type LIKE 'REPLICATION%' ORDER BY job_id");
+                "SELECT rtrim(status || ': ' || error, ': ') FROM [SHOW JOBS] WHERE job_type LIKE 'REPLICATION%' ORDER BY job_id");
     }
 
     /** Table {@code t} of a virtual cluster, with the keys 1 to {@code rowCount}. */
@@ -144,6 +151,16 @@ final class ReplicationPair implements AutoCloseable {
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();
+    }
+
+    <M> List<M> measured(Class<M> type) {
+        return measurements.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    long flushedVersions() {
+        return measured(ReplicationMeasurement.Flushed.class).stream()
+                .mapToLong(ReplicationMeasurement.Flushed::events)
+                .sum();
     }
 
     /** The latest replicated time of any stream; zero before the first. */

@@ -87,7 +87,7 @@ class ReplicationStreamTest {
             pair.run(STANDBY, "DROP VIRTUAL CLUSTER main IMMEDIATE");
             pair.run("east.main", "INSERT INTO t VALUES (12, 'too late')");
             pair.runFor(3);
-            assertThat(pair.jobs(STANDBY)).containsExactly("canceledjob canceled by user");
+            assertThat(pair.jobs(STANDBY)).containsExactly("canceled: job canceled by user");
             assertThat(pair.jobs(PRIMARY)).singleElement().asString().startsWith("canceled");
             SimCluster west = pair.clusters.named("west");
             Span dropped = TenantKeys.span(new TenantId(3));
