@@ -93,7 +93,7 @@ final class RangeFeeds {
         Span span = new Span(feed.span().start(), beyond.orElse(feed.span().end()));
         // Only the span was authorized, so the cursor must be one of that span.
         Optional<Stream> known = feed.cursor()
-                .map(streams::get)
+                .flatMap(cursor -> Optional.ofNullable(streams.get(cursor)))
                 .filter(stream -> stream.registration.span().equals(span));
         if (known.isPresent()) {
             Stream stream = known.get();

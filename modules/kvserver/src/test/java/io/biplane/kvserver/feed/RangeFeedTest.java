@@ -12,6 +12,8 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.TxnId;
 import io.biplane.kvserver.fixture.FeedReader;
 import io.biplane.kvserver.fixture.KvCluster;
 import io.biplane.settings.zone.SpanConfig;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -115,6 +118,20 @@ class RangeFeedTest {
         }
         assertThat(lag.getMin()).isBetween(lowest, lowest + 1.1);
         assertThat(lag.getMax()).isBetween(highest - 1.3, highest);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0s", "300000h"})
+    void when_theIntervalsAreExtreme_then_valuesStillArrive(String interval) {
+        start(SPEC.setting("kv.closed_timestamp.side_transport_interval", interval)
+                .setting("kv.rangefeed.closed_timestamp_refresh_interval", interval));
+        FeedReader feed = new FeedReader(cluster, 1, ALL, put(A));
+        cluster.run(70 * SECONDS);
+        put(B);
+        cluster.run(2 * SECONDS);
+
+        assertThat(feed.deliveries).isEqualTo(1);
+        assertThat(feed.failures).isEmpty();
     }
 
     @Test
@@ -214,6 +231,22 @@ class RangeFeedTest {
         cluster.run(SECONDS);
 
         assertThat(feed.failures).singleElement().isInstanceOf(BatchReply.BeforeGcThreshold.class);
+    }
+
+    @Test
+    void when_aCursorIsOfAnotherSpanOrWasUsed_then_theRequestGetsAScanOfItsOwnSpan() {
+        Timestamp start = start(SPEC);
+        Optional<TxnId> ofB = Optional.of(page(B, start, Optional.empty()).cursor());
+        put(B);
+
+        assertThat(page(A, start, ofB).versions()).isEmpty();
+        assertThat(page(B, start, ofB).versions()).hasSize(1);
+        assertThat(page(B, start, ofB).versions()).as("a page that was lost").hasSize(1);
+    }
+
+    private KvResponse.FeedPage page(Key key, Timestamp after, Optional<TxnId> cursor) {
+        BatchReply reply = cluster.ask(1, new KvRequest.Feed(Span.of(key), after, cursor));
+        return (KvResponse.FeedPage) ((BatchReply.Ok) reply).responses().get(0);
     }
 
     @Test

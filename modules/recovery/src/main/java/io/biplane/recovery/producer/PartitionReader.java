@@ -12,7 +12,6 @@ import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;
-import java.util.Optional;
 
 /** Reads a partition: the initial scan of the spans that need it, then a rangefeed of all. */
 final class PartitionReader {
@@ -21,12 +20,19 @@ final class PartitionReader {
     /** The time up to which each span has been read; zero until it is scanned. */
     private final Frontier read;
 
-    private Optional<RangeFeed> feed = Optional.empty();
+    /** Open during the scan too: a range with a feed records a clear of rows that were scanned. */
+    private final RangeFeed feed;
 
     PartitionReader(ControlContext context, Timestamp start, List<Frontier.Entry> spans) {
         this.context = context;
         this.start = start;
         this.read = new Frontier(spans);
+        this.feed = context.bulk()
+                .feed(read.entries().stream().map(this::afterScan).toList(), context.timers());
+    }
+
+    private Frontier.Entry afterScan(Frontier.Entry entry) {
+        return entry.at().isZero() ? new Frontier.Entry(entry.span(), start) : entry;
     }
 
     /** The time up to which all spans have been read; zero during the initial scan. */
@@ -36,7 +42,7 @@ final class PartitionReader {
 
     /** One call at a time. */
     Promise<FeedEvents> next() {
-        return (resolved().isZero() ? scan() : feed().next())
+        return (resolved().isZero() ? scan() : feed.next())
                 .then(events ->
                         events.resolved().forEach(entry -> read.forward(entry.span(), entry.at())))
                 .recover(error -> Promise.failed(
@@ -57,19 +63,12 @@ final class PartitionReader {
                         page.versions(), List.of(new Frontier.Entry(page.covered(), start))));
     }
 
-    private RangeFeed feed() {
-        if (feed.isEmpty()) {
-            feed = Optional.of(context.bulk().feed(read.entries(), context.timers()::sleep));
-        }
-        return feed.get();
-    }
-
     private static boolean isHistoryGone(SqlError error) {
         return KvPort.isBeforeGcThreshold(error)
                 || error.message().contains("MVCC history mutation");
     }
 
     void close() {
-        feed.ifPresent(RangeFeed::close);
+        feed.close();
     }
 }
