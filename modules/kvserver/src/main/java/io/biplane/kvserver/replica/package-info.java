@@ -19,7 +19,7 @@
  * only below what the engine has synced. A failure of disk or log ends the replica, the store and
  * the process.
  *
- * <p>Left out: closed timestamps and follower reads, merges, proposal quotas, snapshot throttling.
+ * <p>Left out: merges, proposal quotas, snapshot throttling.
  *
  * <p>Runs on the node's actor thread. Raft and deadlines use monotonic time, leases the node's
  * hybrid clock.
