@@ -74,6 +74,8 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("range.snapshot_delivered", "snapshot_sent comes before it");
         WITHOUT_A_WORD.put("range.snapshot_failed", "snapshot_sent comes before it");
         WITHOUT_A_WORD.put("range.transfer_refused", "its step is told as one without effect");
+        WITHOUT_A_WORD.put("replication.failback_started", "each failback has one");
+        WITHOUT_A_WORD.put("replication.failover_started", "each failover has one");
         WITHOUT_A_WORD.put("replication.replicated", "each stream has some");
         WITHOUT_A_WORD.put("replication.status", "each stream has some");
         WITHOUT_A_WORD.put("session.opened", "each client has one");

@@ -149,8 +149,11 @@ public sealed interface KvRequest {
      * Removes the versions in a span above {@code to}, so that reads of any later time see the rows
      * of that time. Answered by {@link KvResponse.Progress}. Source: CockroachDB
      * {@code RevertRange}.
+     *
+     * @param historyFrom at most {@code to}. The GC threshold rises to it, so that a read of a time
+     *     of which the span has only some versions fails
      */
-    record Revert(Span span, Timestamp to) implements Paged {}
+    record Revert(Span span, Timestamp to, Timestamp historyFrom) implements Paged {}
 
     /**
      * Makes the ranges of a virtual cluster's span reject batches with a lower

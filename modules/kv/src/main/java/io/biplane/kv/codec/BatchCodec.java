@@ -120,7 +120,7 @@ public final class BatchCodec {
             out.timestamp(clear.collectedUpTo()).bool(clear.raisesThreshold());
         } else if (request instanceof KvRequest.Revert revert) {
             write(out.u8(REVERT), revert.span());
-            out.timestamp(revert.to());
+            out.timestamp(revert.to()).timestamp(revert.historyFrom());
         } else if (request instanceof KvRequest.Fence fence) {
             write(out.u8(FENCE), fence.span());
             out.varint(fence.epoch());
@@ -192,7 +192,7 @@ public final class BatchCodec {
                 new KvRequest.Export(readSpan(in), in.timestamp(), in.bool(), in.varint32());
             case INGEST -> new KvRequest.Ingest(VersionsCodec.read(in), in.bool());
             case CLEAR -> new KvRequest.Clear(readSpan(in), in.timestamp(), in.bool());
-            case REVERT -> new KvRequest.Revert(readSpan(in), in.timestamp());
+            case REVERT -> new KvRequest.Revert(readSpan(in), in.timestamp(), in.timestamp());
             case FENCE -> new KvRequest.Fence(readSpan(in), in.varint());
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no request of kind " + kind);

@@ -142,6 +142,9 @@ public final class BatchEvaluator {
         } else if (request instanceof KvRequest.Revert revert) {
             failure = garbage.refusal(revert.to());
             progress = page.revert(revert, effect);
+            if (revert.historyFrom().isAfter(garbage.threshold())) {
+                effect.collectGarbage(page.span(), revert.historyFrom());
+            }
         } else if (request instanceof KvRequest.Clear clear) {
             if (clear.collectedUpTo().isAfter(garbage.threshold())) {
                 KvResponse notYet =

@@ -147,7 +147,7 @@ class ClosedTimestampTest {
         assertThat(readsLocally(follower, A, "reverted")).isTrue();
 
         cluster.deafen(follower, A);
-        cluster.ask(1, new KvRequest.Revert(Span.of(A), kept));
+        cluster.ask(1, new KvRequest.Revert(Span.of(A), kept, Timestamp.ZERO));
         cluster.ask(1, new KvRequest.Fence(Span.of(A), 1));
 
         assertThat(value(cluster.ask(follower, read(follower, A, reverted).withEpoch(1))))

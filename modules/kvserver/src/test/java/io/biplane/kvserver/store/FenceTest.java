@@ -89,7 +89,7 @@ class FenceTest {
         ok(new KvRequest.Fence(ALL, 1));
         put(B, "written in service");
 
-        assertThat(ask(1, new KvRequest.Revert(ALL, before)))
+        assertThat(ask(1, new KvRequest.Revert(ALL, before, Timestamp.ZERO)))
                 .isInstanceOf(BatchReply.Rejected.class);
         assertThat(cluster.get(gateway, B)).contains("written in service");
         assertThat(ask(1, history(A))).isInstanceOf(BatchReply.Rejected.class);
@@ -145,7 +145,8 @@ class FenceTest {
 
         int pages = 0;
         for (Optional<Key> from = Optional.of(A); from.isPresent(); pages++) {
-            KvRequest revert = new KvRequest.Revert(new Span(from.get(), ALL.end()), to);
+            KvRequest revert =
+                    new KvRequest.Revert(new Span(from.get(), ALL.end()), to, Timestamp.ZERO);
             from = ((KvResponse.Progress) ok(revert).responses().get(0)).resume();
         }
 
@@ -165,7 +166,7 @@ class FenceTest {
                 Map.of(cluster.plan.rangeOf(A).span().start(), SpanConfig.of(3, SECONDS)));
         cluster.run(5 * SECONDS);
 
-        assertThat(ask(0, new KvRequest.Revert(ALL, to)))
+        assertThat(ask(0, new KvRequest.Revert(ALL, to, Timestamp.ZERO)))
                 .isInstanceOf(BatchReply.BeforeGcThreshold.class);
         assertThat(cluster.get(2, A)).contains("a2");
     }

@@ -116,7 +116,7 @@ class TenantAuthorizerTest {
         Key inside = TenantKeys.table(THREE, 104);
         List<KvRequest> permitted = pagedRequestsOn(inside, inside.next());
         List<KvRequest> systemOnly = List.of(
-                new KvRequest.Revert(Span.of(inside), Timestamp.of(1)),
+                new KvRequest.Revert(Span.of(inside), Timestamp.of(1), Timestamp.ZERO),
                 new KvRequest.Fence(Span.of(inside), 1));
         assertThat(permitted)
                 .allMatch(request ->

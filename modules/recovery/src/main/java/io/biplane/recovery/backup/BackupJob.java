@@ -3,6 +3,7 @@ package io.biplane.recovery.backup;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.format.Counts;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
@@ -34,6 +35,12 @@ public final class BackupJob implements ScheduledJobType {
 
     @Override
     public Promise<JobEnd> resume(JobContext job) {
+        if (isInherited(job)) {
+            return Promise.failed(SqlError.of(
+                            SqlState.UNCATEGORIZED,
+                            "cannot resume a backup that was started before a failover")
+                    .hint("Take a new full backup."));
+        }
         BackupPlan plan = BackupPlan.of(job.record());
         return BackupCollection.open(plan.uri(), job.control())
                 .flatMap(collection -> state(job, plan, collection)
@@ -43,6 +50,12 @@ public final class BackupJob implements ScheduledJobType {
                                         state.result().encode(),
                                         transaction -> finish(job, transaction, plan, state)))))
                 .recover(error -> Promise.failed(withHint(error, plan)));
+    }
+
+    /** Whether replication brought the job here. Its folder then belongs to the source's job. */
+    private static boolean isInherited(JobContext job) {
+        return job.control().server().record().replication().prior().stream()
+                .anyMatch(prior -> job.record().createdAtNanos() <= prior.asOf().wallNanos());
     }
 
     private static Promise<?> finish(
@@ -88,12 +101,14 @@ public final class BackupJob implements ScheduledJobType {
         ControlContext context = job.control();
         Optional<BackupState> state = BackupState.of(job.record());
         return Transactions.run(context.kv(), transaction -> release(job, transaction))
-                .flatMap(released -> state.isEmpty() || state.get().isCompleting()
-                        ? Promise.ready(true)
-                        : BackupCollection.open(BackupPlan.of(job.record()).uri(), context)
-                                .flatMap(collection ->
-                                        collection.discard(state.get().folder()))
-                                .recover(error -> Promise.ready(true)));
+                .flatMap(released ->
+                        state.isEmpty() || state.get().isCompleting() || isInherited(job)
+                                ? Promise.ready(true)
+                                : BackupCollection.open(
+                                                BackupPlan.of(job.record()).uri(), context)
+                                        .flatMap(collection ->
+                                                collection.discard(state.get().folder()))
+                                        .recover(error -> Promise.ready(true)));
     }
 
     private static Promise<Boolean> release(JobContext job, KvTransaction transaction) {

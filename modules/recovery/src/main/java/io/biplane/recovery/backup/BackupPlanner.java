@@ -33,6 +33,7 @@ import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.JobSpec;
 import io.biplane.sqlserver.record.JobTable;
+import io.biplane.sqlserver.record.TenantRecord;
 
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,11 @@ public final class BackupPlanner {
     public record Planned(BackupPlan plan, String description) {}
 
     /** The virtual cluster whose data is read. */
-    private record Source(TenantId tenant, String name, ClusterVersion version) {}
+    private record Source(TenantRecord row, ClusterVersion version) {
+        TenantId tenant() {
+            return row.id();
+        }
+    }
 
     public BackupPlanner(ControlContext context) {
         this.context = context;
@@ -95,7 +100,7 @@ public final class BackupPlanner {
     private Promise<Source> source(BackupStatement.Targets targets, Timestamp end) {
         ServerView server = context.server();
         if (!(targets instanceof BackupStatement.VirtualCluster other)) {
-            return Promise.ready(new Source(server.tenant(), server.name(), server.version()));
+            return Promise.ready(new Source(server.record(), server.version()));
         }
         if (!server.tenant().isSystem()) {
             throw new SqlException(
@@ -105,7 +110,7 @@ public final class BackupPlanner {
         KvTransaction past = context.kv().begin(TxnOptions.asOf(end));
         Promise<Source> source = TenantData.findReady(past, other.spec())
                 .flatMap(row -> TenantData.version(past, row.id())
-                        .map(version -> new Source(row.id(), row.name(), version)));
+                        .map(version -> new Source(row, version)));
         source.onComplete(outcome -> past.rollback());
         return source;
     }
@@ -127,6 +132,7 @@ public final class BackupPlanner {
                         throw needsFull("previous BACKUP " + chain.last().folder()
                                 + " belongs to another cluster");
                     }
+                    checkNoFailoverSince(previous, source.row());
                     checkContinues(previous, statement.targets().isCluster(), end);
                     return Optional.of(chain);
                 }));
@@ -147,6 +153,21 @@ public final class BackupPlanner {
                         .flatMap(BackupState::of)
                         .filter(state -> state.folder().equals(layer.folder()))
                         .isPresent());
+    }
+
+    /**
+     * A failover brings the source's job rows along, and changes the past. Source:
+     * cockroachdb/cockroach#171654.
+     */
+    private static void checkNoFailoverSince(Manifest previous, TenantRecord row) {
+        row.replication()
+                .prior()
+                .filter(prior -> prior.activatedAt().isAfter(previous.end()))
+                .ifPresent(prior -> {
+                    throw needsFull("previous BACKUP ended at " + previous.end()
+                            + ", before the failover of tenant \"" + row.name() + "\" at "
+                            + prior.activatedAt());
+                });
     }
 
     private static void checkContinues(Manifest previous, boolean isCluster, Timestamp end) {
@@ -227,7 +248,7 @@ public final class BackupPlanner {
         }
         return new Coverage(
                 source.tenant(),
-                source.name(),
+                source.row().name(),
                 source.version(),
                 targets.isCluster(),
                 databases,

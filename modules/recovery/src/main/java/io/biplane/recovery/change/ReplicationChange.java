@@ -4,6 +4,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.trace.StateChange;
 
+import java.lang.reflect.Field;
 import java.util.List;
 
 /** The changes of a replication stream. */
@@ -32,6 +33,32 @@ public sealed interface ReplicationChange extends StateChange {
         @Override
         public List<Field> fields() {
             return Field.listOf("tenant_id", tenant.value(), "job", job, "replicated_time", time);
+        }
+    }
+
+    /** The failover time is final. */
+    record FailoverStarted(TenantId tenant, long job, Timestamp time) implements ReplicationChange {
+        @Override
+        public String kind() {
+            return "replication.failover_started";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("tenant_id", tenant.value(), "job", job, "failover_time", time);
+        }
+    }
+
+    /** An attempt starts to revert a virtual cluster to the time at which it diverged. */
+    record FailbackStarted(TenantId tenant, long job, Timestamp time) implements ReplicationChange {
+        @Override
+        public String kind() {
+            return "replication.failback_started";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("tenant_id", tenant.value(), "job", job, "divergence_time", time);
         }
     }
 }

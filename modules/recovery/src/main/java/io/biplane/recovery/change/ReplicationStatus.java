@@ -14,7 +14,7 @@ public enum ReplicationStatus {
     ERROR("replication error");
 
     /** Earlier releases say "cutover". */
-    public static final ClusterVersion FAILOVER_WORDS = new ClusterVersion(24, 2);
+    private static final ClusterVersion FAILOVER_WORDS = new ClusterVersion(24, 2);
 
     /**
      * Earlier releases are "initializing" until the initial scan ends. The release is our choice.
@@ -25,6 +25,11 @@ public enum ReplicationStatus {
 
     ReplicationStatus(String word) {
         this.word = word;
+    }
+
+    /** The name of the column that holds the failover time. */
+    public static String timeColumn(ClusterVersion release) {
+        return release.isAtLeast(FAILOVER_WORDS) ? "failover_time" : "cutover_time";
     }
 
     /** As the newest release prints it. */

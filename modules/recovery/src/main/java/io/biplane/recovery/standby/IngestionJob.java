@@ -1,7 +1,8 @@
 package io.biplane.recovery.standby;
 
 import io.biplane.base.id.TenantId;
-import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.recovery.failover.Failback;
+import io.biplane.recovery.failover.Failover;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
@@ -37,14 +38,25 @@ public final class IngestionJob implements JobType {
                     .measured(new ReplicationMeasurement.Replicated(
                             job.id(), state.replicatedTime().wallNanos()));
         }
-        if (state.phase() == Phase.FAILING_OVER || state.isFailoverDue()) {
-            return failover(job);
-        }
-        return new StreamRun(job).run().flatMap(isDue -> failover(job));
+        return advance(job);
     }
 
-    private static Promise<JobEnd> failover(JobContext job) {
-        throw new InvariantViolation("job " + job.id() + " has a failover time");
+    /** Runs what the stored state calls for. Only a stream needs the source. */
+    private static Promise<JobEnd> advance(JobContext job) {
+        IngestionState state = IngestionState.of(job.record());
+        if (state.phase() == Phase.FAILING_OVER) {
+            return new Failover(job).run();
+        }
+        Promise<?> step;
+        if (state.isFailoverDue()) {
+            step = Failover.begin(job);
+        } else if (state.phase() == Phase.INITIALIZING
+                && IngestionPlan.of(job.record()).isFailback()) {
+            step = Failback.reset(job);
+        } else {
+            step = new StreamRun(job).run();
+        }
+        return step.flatMap(done -> advance(job));
     }
 
     /** The virtual cluster stays in the state {@code add}, so it can only be dropped. */

@@ -1,6 +1,8 @@
 package io.biplane.recovery.standby;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.recovery.failover.FailoverRequest;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
 import io.biplane.recovery.producer.ProducerJobs;
@@ -35,7 +37,9 @@ public final class ReplicationStatements {
         if (statement instanceof ReplicationStatement.Show show) {
             return new StatusRows(context, show).describe();
         }
-        return List.of();
+        return statement instanceof ReplicationStatement.Complete
+                ? FailoverRequest.columns(context)
+                : List.of();
     }
 
     public Promise<ControlReply> run(ReplicationStatement statement, RecoveryPort.Session session) {
@@ -89,9 +93,14 @@ public final class ReplicationStatements {
             return setWindow(
                     set.target(), StreamOptions.expirationWindow(set.expirationWindow(), session));
         }
-        throw SqlError.unsupported(
-                        statement.tag(), "Use BACKUP and RESTORE to copy a virtual cluster.", 1)
-                .toException();
+        if (statement instanceof ReplicationStatement.Complete complete) {
+            return FailoverRequest.run(
+                    context, complete.target(), complete.time().map(session::anyTime));
+        }
+        if (statement instanceof ReplicationStatement.Start start) {
+            return new StreamRestart(context, start, options(start.options(), session)).run();
+        }
+        throw InvariantViolation.noCase(statement);
     }
 
     private static StreamOptions options(

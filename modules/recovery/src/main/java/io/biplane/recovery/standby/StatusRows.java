@@ -158,9 +158,7 @@ final class StatusRows {
                 IngestionState::replicatedTime,
                 this::lag));
         columns.add(ofTime(
-                release.isAtLeast(ReplicationStatus.FAILOVER_WORDS)
-                        ? "failover_time"
-                        : "cutover_time",
+                ReplicationStatus.timeColumn(release),
                 SqlType.DECIMAL,
                 IngestionState::failoverTime,
                 SystemTime::decimal));

@@ -21,6 +21,7 @@ public final class ChangeKinds {
             node.disk_refused node.joined node.moved node.state plan.cold raft.leader
             raft.stepdown range.garbage_collected range.replicas range.snapshot
             range.snapshot_delivered range.snapshot_failed range.split range.transfer_refused
+            replication.failback_started replication.failover_started
             replication.replicated replication.status
             session.closed session.moved
             session.opened setting.changed statistics.flushed tenant.crashed tenant.started

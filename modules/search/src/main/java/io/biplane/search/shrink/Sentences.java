@@ -60,6 +60,12 @@ final class Sentences {
                     "(\\S+) job.checkpoint_refused scope=(\\S+) job=(\\S+) type=(.*)",
                     "$1 has lost its claim on $4 job $3 of $2"),
             Wording.of(
+                    "(\\S+) replication.failover_started tenant_id=(\\S+) job=(\\S+) failover_time=(.*)",
+                    "$1 starts the failover of virtual cluster $2 to $4"),
+            Wording.of(
+                    "(\\S+) replication.failback_started tenant_id=(\\S+) job=(\\S+) divergence_time=(.*)",
+                    "$1 starts to revert virtual cluster $2 to $4 for a failback"),
+            Wording.of(
                     "(\\S+) replication.status tenant_id=(\\S+) job=(\\S+) status=(.*)",
                     "$1 records the stream into virtual cluster $2 as $4"),
             Wording.of(

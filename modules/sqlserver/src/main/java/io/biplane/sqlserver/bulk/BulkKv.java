@@ -183,10 +183,12 @@ public final class BulkKv {
      * Removes the versions above {@code to} from the first page of a span. Fails if {@code to} is
      * below the GC threshold, or if the range is fenced above {@code epoch}.
      *
+     * @param historyFrom reads of earlier times fail afterwards; may be zero
      * @return the rest of the span
      */
-    public Promise<Optional<Span>> revertPage(Span span, Timestamp to, long epoch) {
-        return write(new KvRequest.Revert(span, to), epoch)
+    public Promise<Optional<Span>> revertPage(
+            Span span, Timestamp to, Timestamp historyFrom, long epoch) {
+        return write(new KvRequest.Revert(span, to, historyFrom), epoch)
                 .map(resume -> resume.map(key -> new Span(key, span.end())));
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -34,10 +35,13 @@ public final class Schedules {
 
     /** All schedules, by id. */
     public Promise<List<ScheduleRecord>> all(KvTransaction transaction) {
-        return Transactions.scan(
-                        transaction,
-                        ScheduleTable.span(context.server().tenant()),
-                        new ArrayList<>())
+        return all(transaction, context.server().tenant());
+    }
+
+    /** Those of any virtual cluster whose keys the transaction may read. */
+    public static Promise<List<ScheduleRecord>> all(KvTransaction transaction, TenantId owner) {
+        ScheduleTable table = new ScheduleTable(owner);
+        return Transactions.scan(transaction, ScheduleTable.span(owner), new ArrayList<>())
                 .map(rows -> rows.stream()
                         .map(row -> table.read(row.key(), row.value()))
                         .toList());

@@ -10,6 +10,7 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
@@ -21,6 +22,9 @@ public interface ServerView {
     Setting<String> VERSION = Setting.version(SettingNames.VERSION, SettingScope.APPLICATION);
 
     TenantId tenant();
+
+    /** Its row in {@code system.tenants} when this server started. */
+    TenantRecord record();
 
     /** Name of the virtual cluster. */
     String name();

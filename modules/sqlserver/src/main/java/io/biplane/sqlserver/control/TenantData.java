@@ -127,7 +127,8 @@ public final class TenantData {
                 .then(row -> put(transaction, row.withDataState(DataState.READY)));
     }
 
-    private static Promise<TenantRecord> findAdded(KvTransaction transaction, TenantId id) {
+    /** The row of a virtual cluster; fails unless it is being filled. */
+    public static Promise<TenantRecord> findAdded(KvTransaction transaction, TenantId id) {
         return find(transaction, new TenantSpec.ById(id.value()), DataState.ADD);
     }
 

@@ -62,7 +62,8 @@ final class ServerState implements ServerView {
         this.live = new LiveSettings(known.settings());
     }
 
-    TenantRecord record() {
+    @Override
+    public TenantRecord record() {
         return record;
     }
 

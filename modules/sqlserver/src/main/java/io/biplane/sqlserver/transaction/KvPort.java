@@ -90,6 +90,11 @@ public final class KvPort implements KvConnection {
         return setup.clock().peek().plusNanos(setup.maxOffsetNanos());
     }
 
+    /** The greatest difference of two nodes' clocks. */
+    public long maxOffsetNanos() {
+        return setup.maxOffsetNanos();
+    }
+
     /** Reads by the state of a transaction that lives elsewhere, or will adopt them. */
     public LeafTransaction leaf(LeafState state) {
         return new LeafReads(this, state);

@@ -28,6 +28,7 @@ import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.files.FileReply;
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
@@ -155,6 +156,11 @@ class ReadsBehindCommitsTest {
         @Override
         public TenantId tenant() {
             return TenantId.SYSTEM;
+        }
+
+        @Override
+        public TenantRecord record() {
+            return TenantRecord.SYSTEM;
         }
 
         @Override

@@ -102,7 +102,7 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                         List.of(new KeyVersion(key, Timestamp.ZERO, Optional.of(VALUE))), false),
                 new KvRequest.Clear(Span.of(key), Timestamp.ZERO, false),
                 new KvRequest.Feed(Span.of(key), Timestamp.ZERO, Optional.empty()),
-                new KvRequest.Revert(Span.of(key), Timestamp.ZERO),
+                new KvRequest.Revert(Span.of(key), Timestamp.ZERO, Timestamp.ZERO),
                 new KvRequest.Fence(Span.of(key), 1),
                 new KvRequest.RangeStats(key),
                 new KvRequest.Split(key, Timestamp.MAX),

@@ -1,0 +1,116 @@
+package io.biplane.recovery.failover;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.recovery.ingestion.IngestionPlan;
+import io.biplane.recovery.ingestion.IngestionState;
+import io.biplane.recovery.ingestion.Ingestions;
+import io.biplane.recovery.progress.SpanSet;
+import io.biplane.recovery.progress.Workers;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.change.ReplicationMeasurement;
+import io.biplane.sqlserver.job.JobContext;
+import io.biplane.sqlserver.record.SystemTables;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Removes the destination's versions above a time, several ranges at once. It continues from the
+ * spans that {@link IngestionState#reverted} lists, and sends nothing once that lists all.
+ */
+final class Reversion {
+    /** Source: docs/reference/replication.md §5. */
+    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(15);
+
+    private final JobContext job;
+    private final IngestionPlan plan;
+    private final Timestamp to;
+    private final long epoch;
+    private final SpanSet done = new SpanSet();
+    private long savedAtNanos;
+    private int rangesLeft;
+
+    Reversion(JobContext job, Timestamp to, long epoch) {
+        this.job = job;
+        this.plan = IngestionPlan.of(job.record());
+        this.to = to;
+        this.epoch = epoch;
+        this.savedAtNanos = job.services().monotonicNanos();
+        IngestionState.of(job.record()).reverted().forEach(done::add);
+    }
+
+    /** Reverts, stores that it has, and then fences out the reverts of earlier attempts. */
+    Promise<Boolean> run() {
+        Span all = TenantKeys.span(plan.destination());
+        return job.control()
+                .ranges()
+                .descriptors(all)
+                .flatMap(ranges -> Workers.forEach(pieces(all, ranges), this::revertPiece))
+                .flatMap(reverted -> save())
+                .flatMap(saved -> job.control().bulk().fence(plan.destination(), epoch + 1));
+    }
+
+    private List<Span> pieces(Span all, List<RangeDescriptor> ranges) {
+        TreeSet<Key> borders = new TreeSet<>();
+        ranges.forEach(range -> borders.add(range.span().start()));
+        List<Span> pieces = done.missing(all).stream()
+                .flatMap(gap -> SpanSet.cut(gap, borders).stream())
+                .toList();
+        report(pieces.size());
+        return pieces;
+    }
+
+    private Promise<Boolean> revertPiece(Span piece) {
+        return forgetInstances(piece)
+                .flatMap(forgotten -> revertFrom(piece))
+                .then(reverted -> report(rangesLeft - 1));
+    }
+
+    /**
+     * A former primary still has the rows of its SQL servers. Their descriptor leases and job
+     * claims would count until they expire.
+     */
+    private Promise<Boolean> forgetInstances(Span piece) {
+        Span instances = SystemTables.sqlInstances(plan.destination());
+        return piece.contains(instances.start()) ? removeAll(instances) : Promise.ready(true);
+    }
+
+    private Promise<Boolean> removeAll(Span span) {
+        return job.control()
+                .bulk()
+                .revertPage(span, Timestamp.ZERO, Timestamp.ZERO, epoch)
+                .flatMap(rest -> rest.map(this::removeAll).orElseGet(() -> Promise.ready(true)));
+    }
+
+    private Promise<Boolean> revertFrom(Span span) {
+        // An initial scan copies only the rows that are live at its time.
+        Timestamp historyFrom = plan.isFailback() ? Timestamp.ZERO : plan.start();
+        return job.control().bulk().revertPage(span, to, historyFrom, epoch).flatMap(rest -> {
+            done.add(new Span(span.start(), rest.map(Span::start).orElse(span.end())));
+            return saveIfDue()
+                    .flatMap(saved ->
+                            rest.map(this::revertFrom).orElseGet(() -> Promise.ready(true)));
+        });
+    }
+
+    private Promise<Boolean> saveIfDue() {
+        boolean isDue = job.services().monotonicNanos() - savedAtNanos >= SAVE_INTERVAL.toNanos();
+        return isDue ? save() : Promise.ready(true);
+    }
+
+    private Promise<Boolean> save() {
+        savedAtNanos = job.services().monotonicNanos();
+        List<Span> reverted = done.spans();
+        return Ingestions.checkpoint(job, state -> state.withReverted(reverted)).map(saved -> true);
+    }
+
+    private void report(int left) {
+        rangesLeft = left;
+        job.services().measured(new ReplicationMeasurement.Reverting(job.id(), left));
+    }
+}

@@ -1,0 +1,146 @@
+package io.biplane.recovery.standby;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.recovery.failover.Failback;
+import io.biplane.recovery.ingestion.IngestionPlan;
+import io.biplane.recovery.ingestion.IngestionState;
+import io.biplane.recovery.ingestion.Ingestions;
+import io.biplane.recovery.ingestion.StreamOptions;
+import io.biplane.recovery.producer.ProducerJobs;
+import io.biplane.recovery.source.ReplicatedSpans;
+import io.biplane.recovery.source.SourceClient;
+import io.biplane.recovery.source.SourceStream;
+import io.biplane.recovery.source.SourceTenant;
+import io.biplane.recovery.source.SourceUri;
+import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.ast.ReplicationStatement;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.parse.Unparser;
+import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.control.TenantData;
+import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.record.TenantRecord;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * ALTER VIRTUAL CLUSTER … START REPLICATION OF. The checks run before the source creates a producer
+ * job, and again in the transaction that adds the ingestion job. The job does the revert.
+ */
+final class StreamRestart {
+    private final ControlContext context;
+    private final ReplicationStatement.Start statement;
+    private final StreamOptions options;
+
+    private record Checked(TenantRecord destination, Timestamp divergence) {}
+
+    StreamRestart(
+            ControlContext context, ReplicationStatement.Start statement, StreamOptions options) {
+        this.context = context;
+        this.statement = statement;
+        this.options = options;
+    }
+
+    Promise<ControlReply> run() {
+        if (options.expirationWindow().isPresent()) {
+            throw SqlError.of(
+                            SqlState.SYNTAX_ERROR,
+                            "cannot specify EXPIRATION WINDOW option while starting a physical replication stream")
+                    .hint("Leave it out, and set it on the source once the stream runs.")
+                    .toException();
+        }
+        return Transactions.run(context.kv(), this::stopped)
+                .flatMap(row -> SourceUri.resolve(statement.source().uri(), context))
+                .flatMap(this::start)
+                .flatMap(added -> context.coordinator().ask(CoordinatorPort.RefreshSystem.INSTANCE))
+                .map(refreshed -> ControlReply.Done.DONE);
+    }
+
+    private Promise<TenantRecord> stopped(KvTransaction transaction) {
+        return TenantData.find(transaction, statement.target()).then(Failback::checkStopped);
+    }
+
+    private Promise<Checked> check(KvTransaction transaction, SourceTenant source) {
+        return stopped(transaction).flatMap(row -> {
+            Timestamp divergence = Failback.divergence(context.server().clusterId(), row, source);
+            return new ProducerJobs(context)
+                    .retained(transaction, row.id())
+                    .then(retained -> Failback.checkHistory(row, divergence, retained))
+                    .map(retained -> new Checked(row, divergence));
+        });
+    }
+
+    private Promise<Boolean> start(SourceUri uri) {
+        SourceClient source = new SourceClient(context, uri, List.of());
+        String name = statement.source().name();
+        return source.describe(name)
+                .flatMap(tenant ->
+                        Transactions.run(context.kv(), transaction -> check(transaction, tenant)))
+                .flatMap(checked ->
+                        source.create(name, Optional.of(checked.divergence()), Optional.empty()))
+                .flatMap(stream ->
+                        addJob(uri, stream).recover(error -> undo(source, stream, error)));
+    }
+
+    private Promise<Boolean> addJob(SourceUri uri, SourceStream stream) {
+        Ingestions ingestions = new Ingestions(context);
+        long id = new Jobs(context).newId();
+        String description = Unparser.unparse(new ReplicationStatement.Start(
+                statement.target(),
+                new ReplicationStatement.Source(statement.source().name(), uri.toString()),
+                statement.options()));
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> check(transaction, stream.tenant()).then(checked -> {
+                            IngestionPlan plan = plan(checked, uri, stream);
+                            ingestions.create(
+                                    transaction,
+                                    id,
+                                    checked.destination(),
+                                    plan,
+                                    IngestionState.initial(
+                                            plan,
+                                            ReplicatedSpans.of(plan.sourceTenant()),
+                                            options.retentionOrDefault()),
+                                    description);
+                        }))
+                .then(checked -> ingestions.created(id, checked.destination().id()))
+                .map(checked -> true);
+    }
+
+    private IngestionPlan plan(Checked checked, SourceUri uri, SourceStream stream) {
+        if (!checked.divergence().equals(stream.start())) {
+            throw SqlError.of(
+                            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                            "another failover completed while the stream was being started")
+                    .hint("Run the statement again.")
+                    .toException();
+        }
+        return new IngestionPlan(
+                checked.destination().id(),
+                uri.withPassword(),
+                statement.source().name(),
+                stream.tenant().cluster().toString(),
+                stream.tenant().record().id(),
+                stream.id(),
+                stream.start(),
+                true,
+                checked.destination().epoch() + 1);
+    }
+
+    /**
+     * After a commit of unknown outcome the ingestion job may exist, and then needs its producer.
+     */
+    private Promise<Boolean> undo(SourceClient source, SourceStream stream, SqlError error) {
+        return error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
+                ? Promise.failed(error)
+                : StreamCreation.release(context, source, stream.id())
+                        .flatMap(released -> Promise.failed(error));
+    }
+}

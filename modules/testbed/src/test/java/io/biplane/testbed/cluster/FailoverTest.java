@@ -1,0 +1,225 @@
+package io.biplane.testbed.cluster;
+
+import static io.biplane.testbed.cluster.ReplicationPair.CREATE;
+import static io.biplane.testbed.cluster.ReplicationPair.PRIMARY;
+import static io.biplane.testbed.cluster.ReplicationPair.STANDBY;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.node.files.ObjectStore;
+import io.biplane.recovery.change.ReplicationChange;
+import io.biplane.sql.session.SystemTime;
+import io.biplane.sqlserver.change.SqlServerChange;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.math.BigDecimal;
+import java.util.List;
+
+/** COMPLETE REPLICATION, and the virtual cluster that it leaves. */
+class FailoverTest {
+    static final String ALTER = "ALTER VIRTUAL CLUSTER main ";
+    static final String LATEST = ALTER + "COMPLETE REPLICATION TO LATEST";
+    static final String COUNT = "SELECT count(*) FROM t";
+
+    private ReplicationPair pair;
+
+    @AfterEach
+    void close() {
+        pair.close();
+    }
+
+    private Timestamp replicating(int nodeCount) {
+        pair = ReplicationPair.of(nodeCount);
+        pair.load("east.main", 10);
+        pair.run(STANDBY, CREATE);
+        return pair.catchUp(20);
+    }
+
+    static String completeTo(Timestamp time) {
+        return ALTER + "COMPLETE REPLICATION TO SYSTEM TIME '" + SystemTime.decimal(time) + "'";
+    }
+
+    /** Waits for the end of a cluster's failover, and starts the service. */
+    static void serve(ReplicationPair pair, String cluster, long seconds) {
+        String system = cluster + ".system";
+        pair.await(
+                () -> pair.rows(system, "SHOW VIRTUAL CLUSTER main").get(0).endsWith("ready none"),
+                seconds);
+        pair.run(system, ALTER + "START SERVICE SHARED");
+        pair.await(() -> pair.sql(cluster + ".main", "SELECT 1").isSuccess(), 2);
+    }
+
+    private void serve(long seconds) {
+        serve(pair, "west", seconds);
+    }
+
+    @Test
+    void when_theTimeIsInThePast_then_laterVersionsAreGoneAndTheCopyServes() {
+        Timestamp start = replicating(1);
+        pair.run("east.main", "UPDATE t SET v = 'kept' WHERE k = 1");
+        Timestamp time = pair.catchUp(10);
+        pair.run(
+                "east.main",
+                "UPDATE t SET v = 'lost'",
+                "DELETE FROM t WHERE k > 5",
+                "CREATE TABLE lost (k INT8 PRIMARY KEY)");
+        pair.catchUp(10);
+
+        assertThat(pair.rows(STANDBY, completeTo(time)))
+                .containsExactly(SystemTime.decimal(time).toString());
+        serve(3);
+
+        assertThat(pair.rows("west.main", "SELECT count(*), min(v) FROM t"))
+                .containsExactly("10 kept");
+        assertThat(pair.rows(
+                        "west.main",
+                        COUNT + " AS OF SYSTEM TIME '" + SystemTime.decimal(start) + "'"))
+                .containsExactly("10");
+        assertThat(pair.error(
+                        "west.main",
+                        COUNT + " AS OF SYSTEM TIME '"
+                                + SystemTime.decimal(start.plusNanos(-1_000_000_000L)) + "'"))
+                .as("the initial scan copied no history")
+                .contains("GC threshold");
+        pair.run(
+                "west.main", "CREATE TABLE lost (k INT8 PRIMARY KEY)", "DELETE FROM t WHERE k = 1");
+        assertThat(
+                        pair.rows(
+                                STANDBY,
+                                "SELECT source_id FROM [SHOW VIRTUAL CLUSTER main WITH PRIOR REPLICATION DETAILS]"))
+                .containsExactly(pair.clusters.named("east").id() + ":3");
+        assertThat(pair.jobs(STANDBY))
+                .as("ingestion, retention")
+                .containsExactly("succeeded", "running");
+        assertThat(pair.rows(PRIMARY, "SELECT running_status FROM [SHOW JOBS]"))
+                .containsExactly("retaining history for a failback");
+        assertThat(pair.error(STANDBY, LATEST))
+                .isEqualTo(
+                        "55000 tenant \"main\" (3) does not have an active replication consumer job");
+    }
+
+    @Test
+    void when_aRequestIsRefusedOrPending_then_theStreamGoesOnAndTheTimeCanChange() {
+        pair = ReplicationPair.of(1);
+        pair.load("east.main", 10);
+        pair.run(STANDBY, CREATE);
+        assertThat(pair.error(STANDBY, LATEST)).startsWith("55000").contains("initial scan");
+        assertThat(pair.error(STANDBY, ALTER + "COMPLETE REPLICATION TO SYSTEM TIME '-1s'"))
+                .matches("22023 cutover time .* is before earliest safe cutover time .*");
+        pair.assertCatchesUp(20);
+        assertThat(pair.status("failover_time, status")).isEqualTo("NULL replicating");
+
+        pair.run(STANDBY, ALTER + "COMPLETE REPLICATION TO SYSTEM TIME '+5h'");
+        pair.assertCatchesUp(10);
+        assertThat(pair.status("status")).isEqualTo("replication pending failover");
+        pair.run(STANDBY, ALTER + "COMPLETE REPLICATION TO SYSTEM TIME '+3s'");
+        pair.run("east.main", "INSERT INTO t VALUES (11, 'before')");
+        pair.runFor(3);
+        pair.run("east.main", "INSERT INTO t VALUES (12, 'after')");
+        pair.runUntil(
+                () -> !pair.changes(ReplicationChange.FailoverStarted.class).isEmpty(), 10);
+        assertThat(pair.error(STANDBY, LATEST))
+                .matches("55000 job \\d+ already started cutting over to timestamp .*");
+        serve(3);
+
+        assertThat(pair.rows("west.main", COUNT)).containsExactly("11");
+    }
+
+    @Test
+    void when_theStreamIsPausedAndThePrimaryIsSilent_then_theFailoverIsAsQuickAsEver() {
+        replicating(1);
+        pair.run(STANDBY, ALTER + "PAUSE REPLICATION");
+        pair.await(() -> pair.jobs(STANDBY).equals(List.of("paused")), 5);
+        pair.clusters.named("east").nodes().forEach(node -> node.host().pause());
+
+        pair.run(STANDBY, LATEST);
+        serve(2);
+
+        assertThat(pair.rows("west.main", COUNT)).containsExactly("10");
+    }
+
+    @Test
+    void when_theSourcesClockIsAhead_then_newWritesAreAboveTheFailoverTime() {
+        replicating(1);
+        pair.clusters.named("east").nodes().get(0).host().clock().jump(20_000_000_000L);
+        Timestamp ahead = pair.catchUp(45);
+
+        pair.run(STANDBY, LATEST);
+        serve(30);
+
+        assertThat(new BigDecimal(pair.rows("west.main", "SELECT cluster_logical_timestamp()")
+                        .get(0)))
+                .isGreaterThan(SystemTime.decimal(ahead));
+    }
+
+    @Test
+    void when_theSourceTakesBackups_then_theCopyContinuesNoneOfThem() {
+        replicating(1);
+        String incremental = "BACKUP INTO LATEST IN 's3://b/c?AUTH=implicit'";
+        String full = incremental.replace(" LATEST IN", "");
+        pair.run(
+                "east.main",
+                full,
+                "CREATE SCHEDULE s FOR BACKUP INTO 's3://b/s?AUTH=implicit' RECURRING '@daily' FULL BACKUP ALWAYS");
+        pair.catchUp(10);
+        pair.run(STANDBY, LATEST);
+        serve(3);
+
+        assertThat(pair.rows("west.main", "SELECT schedule_status, state FROM [SHOW SCHEDULES]"))
+                .containsExactly("PAUSED paused by a failover");
+        assertThat(pair.error("west.main", incremental)).contains("before the failover");
+        pair.run("west.main", full, incremental);
+    }
+
+    @Test
+    void when_aRunningBackupIsReplicated_then_theCopyFailsItAndLeavesItsFiles() {
+        replicating(1);
+        ObjectStore store = pair.clusters.objectStore();
+        String status = "SELECT status, error FROM [SHOW JOBS]";
+        pair.run("east.main", "INSERT INTO t VALUES (11, repeat('x', 10000))");
+        store.bandwidth(1_000);
+        pair.run("east.main", "BACKUP INTO 's3://b/c?AUTH=implicit' WITH detached");
+        pair.runFor(1);
+        pair.catchUp(5);
+        pair.run(STANDBY, LATEST);
+        pair.await(() -> pair.rows("east.main", status).get(0).startsWith("succeeded"), 30);
+        List<String> files = List.copyOf(store.objects().keySet());
+        serve(3);
+        pair.runFor(5);
+
+        assertThat(pair.rows("west.main", status))
+                .containsExactly(
+                        "failed cannot resume a backup that was started before a failover");
+        assertThat(store.objects().keySet()).containsExactlyElementsOf(files);
+    }
+
+    /** The paused node holds a revert, or the whole rest of its attempt, until after the start. */
+    @Test
+    @Tag("slow")
+    void when_theCoordinatorIsPausedAsItReverts_then_itRemovesNoWriteOfTheNewPrimary() {
+        replicating(3);
+        pair.run(STANDBY, LATEST);
+        pair.runUntil(
+                () -> !pair.changes(ReplicationChange.FailoverStarted.class).isEmpty(), 5);
+        SimNode coordinator = pair.changes.stream()
+                .filter(event -> event.change() instanceof ReplicationChange.FailoverStarted)
+                .map(event -> pair.clusters.named("west").node(event.host()))
+                .findFirst()
+                .orElseThrow();
+        coordinator.host().pause();
+        pair.runFor(10);
+        serve(60);
+        pair.run("west.main", "INSERT INTO t VALUES (11, 'in service')");
+
+        coordinator.host().resume();
+        pair.runFor(15);
+
+        assertThat(pair.changes(SqlServerChange.JobAdopted.class)).isNotEmpty();
+        assertThat(pair.rows("west.main", COUNT)).containsExactly("11");
+        assertThat(pair.jobs(STANDBY)).containsExactly("succeeded", "running");
+    }
+}
