@@ -12,6 +12,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.DatabaseAccess;
 
 import java.util.List;
 import java.util.Objects;
@@ -33,9 +34,14 @@ final class Publisher {
     private final Metadata metadata;
     private final TenantId source;
     private final CatalogImport catalogs;
+    private final String user;
 
-    /** @param source the virtual cluster that was backed up */
-    Publisher(RestorePlan plan, Metadata metadata, TenantId source) {
+    /**
+     * @param source the virtual cluster that was backed up
+     * @param user who restores
+     */
+    Publisher(RestorePlan plan, Metadata metadata, TenantId source, String user) {
+        this.user = user;
         this.plan = plan;
         this.metadata = metadata;
         this.source = source;
@@ -124,8 +130,8 @@ final class Publisher {
                 .flatMap(target -> catalogs.mayBeLeased(transaction, names)
                         .flatMap(mayBeLeased ->
                                 mayBeLeased ? awaitLeases.get() : Promise.ready(true))
-                        .flatMap(
-                                free -> catalogs.createDatabases(transaction, newDatabases(target)))
+                        .flatMap(free -> catalogs.createDatabases(
+                                transaction, newDatabases(target), this::accessOf))
                         .flatMap(created -> publish(transaction, target, created, firstTableId)));
     }
 
@@ -134,27 +140,45 @@ final class Publisher {
             CatalogSnapshot target,
             List<DatabaseDescriptor> created,
             long firstTableId) {
-        TreeMap<String, Long> databaseIds = new TreeMap<>();
+        TreeMap<String, DatabaseDescriptor> databases = new TreeMap<>();
         Stream.concat(target.databases().stream(), created.stream())
-                .forEach(database -> databaseIds.put(database.name(), database.id()));
+                .forEach(database -> databases.put(database.name(), database));
         TreeMap<Long, Long> ids = new TreeMap<>(plan.tableIds(firstTableId));
         plan.databases()
-                .forEach((id, name) -> ids.put(id, Objects.requireNonNull(databaseIds.get(name))));
+                .forEach((id, name) ->
+                        ids.put(id, Objects.requireNonNull(databases.get(name)).id()));
         for (TableDescriptor table : tables()) {
+            DatabaseAccess access = Objects.requireNonNull(
+                            databases.get(nameOf(table).database()))
+                    .access();
             catalogs.createTable(
                     transaction,
                     nameOf(table),
-                    table,
+                    plan.unit().isCluster() ? table : table.with(access.ofNewTable(user), 1),
                     Objects.requireNonNull(ids.get(table.id())),
                     Objects.requireNonNull(ids.get(table.databaseId())));
         }
         if (!plan.unit().isCluster()) {
             return Promise.ready(true);
         }
-        target.databases().stream()
-                .filter(database -> metadata.catalog().database(database.name()).isEmpty())
-                .forEach(database -> catalogs.dropEmptyDatabase(transaction, database));
+        for (DatabaseDescriptor database : target.databases()) {
+            if (metadata.catalog().database(database.name()).isEmpty()) {
+                catalogs.dropEmptyDatabase(transaction, database);
+            } else {
+                catalogs.setAccess(transaction, database, accessOf(database.name()));
+            }
+        }
         return new SystemRows(metadata, source, plan.target()).replace(transaction, ids);
+    }
+
+    /**
+     * Only a cluster is restored with its users, and so with its owners and grants. Otherwise the
+     * objects are as if the restoring user had created them. Source: CockroachDB "RESTORE".
+     */
+    private DatabaseAccess accessOf(String database) {
+        return plan.unit().isCluster()
+                ? metadata.catalog().database(database).orElseThrow().access()
+                : DatabaseAccess.of(user);
     }
 
     private List<String> newDatabases(CatalogSnapshot target) {

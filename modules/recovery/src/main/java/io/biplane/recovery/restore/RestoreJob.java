@@ -54,7 +54,8 @@ public final class RestoreJob implements JobType {
         Publisher publisher = new Publisher(
                 plan,
                 collection.metadata(last, plan.time()),
-                last.manifest().coverage().tenant());
+                last.manifest().coverage().tenant(),
+                job.record().user());
         return RestoreState.of(job.record())
                 .map(Promise::ready)
                 .orElseGet(() -> prepare(job, plan))

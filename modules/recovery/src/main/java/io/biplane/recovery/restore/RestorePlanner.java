@@ -119,7 +119,7 @@ public final class RestorePlanner {
                                         .newName()
                                         .orElse(new Query.Name(coverage.tenantName(), 0)))
                         .map(plan::into)
-                : new Publisher(plan, metadata, coverage.tenant())
+                : new Publisher(plan, metadata, coverage.tenant(), context.user())
                         .check(transaction)
                         .map(catalog -> plan);
     }

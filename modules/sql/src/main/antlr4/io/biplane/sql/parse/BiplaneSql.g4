@@ -43,6 +43,9 @@ statement
     | clusterSetting
     | userStatement
     | systemGrant
+    | objectGrant
+    | defaultPrivileges
+    | ownerChange
     | sessionSetting
     | prepare
     | explain
@@ -414,11 +417,36 @@ systemGrant
     | SHOW system=name GRANTS (FOR members)?
     ;
 
+objectGrant
+    : GRANT privileges ON grantTarget TO members grantOption?
+    | REVOKE optionFor? privileges ON grantTarget FROM members
+    | SHOW GRANTS (ON grantTarget)? (FOR members)?
+    ;
+
+grantTarget
+    : DATABASE name (COMMA name)*
+    | (ALL TABLES IN)? SCHEMA tableName (COMMA tableName)*
+    | TABLE? tablePattern (COMMA tablePattern)*
+    ;
+
+defaultPrivileges
+    : ALTER DEFAULT PRIVILEGES defaultScope
+      (GRANT privileges ON kind=name TO members grantOption? | REVOKE optionFor? privileges ON kind=name FROM members)
+    | SHOW DEFAULT PRIVILEGES defaultScope
+    ;
+
+defaultScope : (FOR ((ROLE | USER) members | ALL ROLES))? (IN SCHEMA tableName)? ;
+
+ownerChange
+    : ALTER ((TABLE | SCHEMA) tableName | DATABASE database=name) OWNER TO owner=name
+    | REASSIGN OWNED BY members TO owner=name
+    ;
+
 privileges : ALL PRIVILEGES? | privilege (COMMA privilege)* ;
 privilege : name | SELECT | CREATE | REFERENCES ;
 grantOption : WITH GRANT name ;
 optionFor : GRANT name FOR ;
-grantWord : GRANTS | PRIVILEGES ;
+grantWord : GRANTS | PRIVILEGES | OWNED | OWNER | REASSIGN | SCHEMA ;
 
 userOption : PASSWORD (string | NULL) | LOGIN | NOLOGIN ;
 roles : name (COMMA name)* ;
@@ -566,7 +594,7 @@ nonReserved
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
-GRANTS : 'grants' ; PRIVILEGES : 'privileges' ;
+GRANTS : 'grants' ; PRIVILEGES : 'privileges' ; OWNED : 'owned' ; OWNER : 'owner' ; REASSIGN : 'reassign' ; SCHEMA : 'schema' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
 REPLICATION : 'replication' ; COMPLETE : 'complete' ;

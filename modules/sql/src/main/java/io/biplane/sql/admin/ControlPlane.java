@@ -7,8 +7,12 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Restricted;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
+
+import java.util.SortedMap;
 
 /**
  * One session's handle on the control plane: it knows whose session it is, and carries statements
@@ -44,18 +48,22 @@ public interface ControlPlane {
         return Promise.ready(true);
     }
 
-    /** Fails with 28000 if the session's user has been dropped. By default it exists. */
-    default Promise<Boolean> checkUser() {
-        return Promise.ready(true);
+    /**
+     * The {@linkplain Principal#revision revision} of the session's user; fails with 28000 if it
+     * has been dropped. By default it exists.
+     */
+    default Promise<Long> checkUser() {
+        return Promise.ready(0L);
     }
 
-    /**
-     * Fails with 42501 unless the session's user is a member of admin. By default it is.
-     *
-     * @param tag of the statement, for the message
-     */
-    default Promise<Boolean> checkAdmin(String tag) {
-        return Promise.ready(true);
+    /** Reads all users and roles, by name. By default there are root and admin. */
+    default Promise<SortedMap<String, Principal>> users() {
+        return Promise.ready(Principal.builtIn());
+    }
+
+    /** The same within a transaction. */
+    default Promise<SortedMap<String, Principal>> users(KvTransaction transaction) {
+        return users();
     }
 
     /** Fails with 42501 unless the session's user may run the statement. By default it may. */

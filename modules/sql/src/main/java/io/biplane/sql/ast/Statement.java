@@ -81,7 +81,17 @@ public sealed interface Statement
             implements Plannable {}
 
     /** Statements that read or change the catalog. */
-    sealed interface Schema extends Statement {}
+    sealed interface Schema extends Statement
+            permits CreateTable,
+                    CreateIndex,
+                    DropIndex,
+                    DropTable,
+                    ShowTables,
+                    DatabaseChange,
+                    ShowDatabases,
+                    ShowCreateTable,
+                    ShowColumns,
+                    PrivilegeStatement {}
 
     /**
      * A table as written.
@@ -128,7 +138,7 @@ public sealed interface Statement
     /** @param from a database, a schema, or both */
     record ShowTables(Optional<TableName> from) implements Schema {}
 
-    /** Creates or drops a database. Only members of admin may run it. */
+    /** Creates or drops a database. */
     sealed interface DatabaseChange extends Schema {
         /** The command tag. */
         default String tag() {

@@ -72,7 +72,11 @@ public final class Binder {
         }
         List<TableDescriptor> tables = new ArrayList<>(context.tables());
         tables.add(
-                need == SessionNeed.CATALOG ? CatalogTables.relations() : CatalogTables.settings());
+                need == SessionNeed.USERS
+                        ? CatalogTables.users()
+                        : need == SessionNeed.CATALOG
+                                ? CatalogTables.relations()
+                                : CatalogTables.settings());
         return List.copyOf(tables);
     }
 

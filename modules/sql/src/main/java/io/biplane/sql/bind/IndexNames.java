@@ -4,6 +4,7 @@ import io.biplane.base.key.Key;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
@@ -88,5 +89,24 @@ public final class IndexNames {
                     name.position());
         }
         return table;
+    }
+
+    /** The table with the index; 42702 if several have one of that name and none is meant. */
+    public static Optional<TableDescriptor> owner(
+            CatalogSnapshot catalog, String database, Statement.DropIndex drop) {
+        Name index = drop.index();
+        if (drop.table().isPresent()) {
+            TableDescriptor table =
+                    TableNames.resolve(catalog, database, drop.table().get());
+            return Optional.of(table).filter(known -> known.index(index.text()).isPresent());
+        }
+        List<TableDescriptor> owners =
+                catalog
+                        .tables(TableNames.database(catalog, new Name(database, 0))
+                                .id())
+                        .stream()
+                        .filter(table -> table.index(index.text()).isPresent())
+                        .toList();
+        return onlyOwner(owners, index);
     }
 }

@@ -1,23 +1,29 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.sql.privilege.DatabaseAccess;
+
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
 
 /**
- * One database: a namespace of tables. It never changes, so it has no version.
+ * One database: a namespace of tables.
  *
  * @param id unique among the databases and tables of the virtual cluster, never reused
+ * @param version counts the changes of its privileges, from 1
  */
 @NullMarked
-public record DatabaseDescriptor(long id, String name) {
+public record DatabaseDescriptor(long id, String name, long version, DatabaseAccess access) {
     /** Takes no user tables and cannot be dropped. Source of the three ids: CockroachDB. */
-    public static final DatabaseDescriptor SYSTEM = new DatabaseDescriptor(1, "system");
+    public static final DatabaseDescriptor SYSTEM =
+            new DatabaseDescriptor(1, "system", 1, DatabaseAccess.CLOSED);
 
     public static final DatabaseDescriptor DEFAULT = new DatabaseDescriptor(100, "defaultdb");
     public static final DatabaseDescriptor POSTGRES = new DatabaseDescriptor(102, "postgres");
 
-    /** The databases of a new virtual cluster. They have a stored row only once dropped. */
+    /**
+     * The databases of a new virtual cluster. They have a stored row only once changed or dropped.
+     */
     public static final List<DatabaseDescriptor> BUILT_IN = List.of(SYSTEM, DEFAULT, POSTGRES);
 
     /**
@@ -25,6 +31,16 @@ public record DatabaseDescriptor(long id, String name) {
      * consecutive for the bootstrap ranges, and within an {@code oid}.
      */
     public static final long FIRST_ID = 1_000_000_000;
+
+    /** A new database of root. */
+    public DatabaseDescriptor(long id, String name) {
+        this(id, name, 1, DatabaseAccess.OF_ROOT);
+    }
+
+    /** The next version. */
+    public DatabaseDescriptor with(DatabaseAccess next) {
+        return new DatabaseDescriptor(id, name, version + 1, next);
+    }
 
     public boolean isBuiltIn() {
         return id < FIRST_ID;

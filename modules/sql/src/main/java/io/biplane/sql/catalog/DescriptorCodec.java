@@ -1,8 +1,10 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
@@ -16,9 +18,11 @@ import java.io.UTFDataFormatException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Descriptors as bytes. The first byte names the format; id and version follow in each. */
 public final class DescriptorCodec {
@@ -36,6 +40,10 @@ public final class DescriptorCodec {
     private static final int FORMAT_OF_DATABASE = 6;
     /** A built-in database that was dropped. */
     private static final int FORMAT_OF_DROPPED_DATABASE = 7;
+    /** A table as in {@link #FORMAT_WITH_DATABASE}, then its owner and grants. Before, root's. */
+    private static final int FORMAT_WITH_ACL = 8;
+    /** A database: its name, then its privileges. */
+    private static final int FORMAT_OF_DATABASE_WITH_ACCESS = 9;
 
     private static final int VERSION_AT = 1 + Long.BYTES;
     private static final int NAME_AT = VERSION_AT + Long.BYTES;
@@ -65,6 +73,9 @@ public final class DescriptorCodec {
             if (format >= FORMAT_WITH_DATABASE) {
                 out.writeLong(table.databaseId());
             }
+            if (format == FORMAT_WITH_ACL) {
+                out.write(AclCodec.encode(table.acl()));
+            }
         } catch (UTFDataFormatException tooLong) {
             throw new SqlException(
                     SqlState.PROGRAM_LIMIT_EXCEEDED,
@@ -76,7 +87,16 @@ public final class DescriptorCodec {
     }
 
     public static byte[] encode(DatabaseDescriptor database) {
-        return encode(FORMAT_OF_DATABASE, database);
+        if (database.equals(new DatabaseDescriptor(database.id(), database.name()))) {
+            return encode(FORMAT_OF_DATABASE, database);
+        }
+        byte[] body = AclCodec.encode(database.name(), database.access());
+        return ByteBuffer.allocate(NAME_AT + body.length)
+                .put((byte) FORMAT_OF_DATABASE_WITH_ACCESS)
+                .putLong(database.id())
+                .putLong(database.version())
+                .put(body)
+                .array();
     }
 
     /** The row that hides a built-in database. */
@@ -96,26 +116,46 @@ public final class DescriptorCodec {
 
     /** The catalog that the values of all descriptor rows describe; fails with XX001. */
     public static CatalogSnapshot catalog(List<byte[]> values) {
-        List<DatabaseDescriptor> databases = new ArrayList<>(DatabaseDescriptor.BUILT_IN);
+        TreeMap<Long, DatabaseDescriptor> databases = new TreeMap<>();
+        DatabaseDescriptor.BUILT_IN.forEach(database -> databases.put(database.id(), database));
         List<TableDescriptor> tables = new ArrayList<>();
         for (byte[] value : values) {
             switch (format(value)) {
-                case FORMAT_OF_DATABASE -> databases.add(database(value));
-                case FORMAT_OF_DROPPED_DATABASE -> databases.remove(database(value));
+                case FORMAT_OF_DATABASE, FORMAT_OF_DATABASE_WITH_ACCESS ->
+                    databases.put(id(value), database(value));
+                case FORMAT_OF_DROPPED_DATABASE -> databases.remove(id(value));
                 default -> tables.add(decode(value));
             }
         }
-        return new CatalogSnapshot(databases, tables);
+        return new CatalogSnapshot(List.copyOf(databases.values()), tables);
     }
 
-    private static DatabaseDescriptor database(byte[] bytes) {
+    private static long id(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).getLong(1);
+    }
+
+    /** The database in {@code bytes}; fails with XX001. */
+    public static DatabaseDescriptor database(byte[] bytes) {
+        if (format(bytes) == FORMAT_OF_DATABASE_WITH_ACCESS) {
+            try {
+                return AclCodec.database(
+                        id(bytes),
+                        version(bytes),
+                        Arrays.copyOfRange(bytes, NAME_AT, bytes.length));
+            } catch (CorruptDataException malformed) {
+                throw damaged(malformed.toString());
+            }
+        }
         return new DatabaseDescriptor(
-                ByteBuffer.wrap(bytes).getLong(1),
+                id(bytes),
                 new String(bytes, NAME_AT, bytes.length - NAME_AT, StandardCharsets.UTF_8));
     }
 
     /** The earliest format that can hold {@code table}. */
     private static int formatOf(TableDescriptor table) {
+        if (!table.acl().equals(Acl.OF_ROOT)) {
+            return FORMAT_WITH_ACL;
+        }
         if (table.databaseId() != DatabaseDescriptor.DEFAULT.id()) {
             return FORMAT_WITH_DATABASE;
         }
@@ -210,7 +250,9 @@ public final class DescriptorCodec {
     public static TableDescriptor decode(byte[] bytes) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
-            checkFormat(format, FORMAT_WITH_DATABASE);
+            if (format != FORMAT_WITH_ACL) {
+                checkFormat(format, FORMAT_WITH_DATABASE);
+            }
             long id = in.readLong();
             long version = in.readLong();
             String name = in.readUTF();
@@ -233,8 +275,16 @@ public final class DescriptorCodec {
                     ? in.readLong()
                     : DatabaseDescriptor.DEFAULT.id();
             return new TableDescriptor(
-                    id, version, databaseId, name, columns, keyOrdinals, indexes, nextIndexId);
-        } catch (IOException | IllegalArgumentException malformed) {
+                    id,
+                    version,
+                    databaseId,
+                    name,
+                    columns,
+                    keyOrdinals,
+                    indexes,
+                    nextIndexId,
+                    format == FORMAT_WITH_ACL ? AclCodec.acl(in.readAllBytes()) : Acl.OF_ROOT);
+        } catch (IOException | IllegalArgumentException | CorruptDataException malformed) {
             throw damaged(malformed.toString());
         }
     }
@@ -250,7 +300,7 @@ public final class DescriptorCodec {
         if (bytes.length < NAME_AT) {
             throw damaged(bytes.length + " bytes");
         }
-        checkFormat(bytes[0], FORMAT_OF_DROPPED_DATABASE);
+        checkFormat(bytes[0], FORMAT_OF_DATABASE_WITH_ACCESS);
         return bytes[0];
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.KeyEncoding;
 
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.OptionalInt;
  *     least one
  * @param indexes beside the primary one
  * @param nextIndexId above the ids of all indexes there are and were
+ * @param acl its owner and grants. An encoded plan leaves them out.
  */
 public record TableDescriptor(
         long id,
@@ -26,7 +28,8 @@ public record TableDescriptor(
         List<ColumnDescriptor> columns,
         List<Integer> keyOrdinals,
         List<IndexDescriptor> indexes,
-        long nextIndexId) {
+        long nextIndexId,
+        Acl acl) {
     /** The {@link #databaseId} of a system table whose rows do not depend on a database. */
     public static final long NO_DATABASE = 0;
 
@@ -34,6 +37,28 @@ public record TableDescriptor(
         columns = List.copyOf(columns);
         keyOrdinals = List.copyOf(keyOrdinals);
         indexes = List.copyOf(indexes);
+    }
+
+    /** A table that root owns, without grants. */
+    public TableDescriptor(
+            long id,
+            long version,
+            long databaseId,
+            String name,
+            List<ColumnDescriptor> columns,
+            List<Integer> keyOrdinals,
+            List<IndexDescriptor> indexes,
+            long nextIndexId) {
+        this(
+                id,
+                version,
+                databaseId,
+                name,
+                columns,
+                keyOrdinals,
+                indexes,
+                nextIndexId,
+                Acl.OF_ROOT);
     }
 
     /** A table of {@code defaultdb} without secondary indexes. */
@@ -54,10 +79,24 @@ public record TableDescriptor(
                 KeyEncoding.PRIMARY_INDEX_ID + 1);
     }
 
+    /** The given version of it, with another owner and grants. */
+    public TableDescriptor with(Acl newAcl, long newVersion) {
+        return new TableDescriptor(
+                id,
+                newVersion,
+                databaseId,
+                name,
+                columns,
+                keyOrdinals,
+                indexes,
+                nextIndexId,
+                newAcl);
+    }
+
     /** The same table in another database. */
     public TableDescriptor in(long newDatabaseId) {
         return new TableDescriptor(
-                id, version, newDatabaseId, name, columns, keyOrdinals, indexes, nextIndexId);
+                id, version, newDatabaseId, name, columns, keyOrdinals, indexes, nextIndexId, acl);
     }
 
     /**
@@ -73,7 +112,15 @@ public record TableDescriptor(
         List<IndexDescriptor> more = new ArrayList<>(indexes);
         more.add(index);
         return new TableDescriptor(
-                id, version + 1, databaseId, name, columns, keyOrdinals, more, nextIndexId + 1);
+                id,
+                version + 1,
+                databaseId,
+                name,
+                columns,
+                keyOrdinals,
+                more,
+                nextIndexId + 1,
+                acl);
     }
 
     /** The next version, with {@code index} in place of the one that has its id. */
@@ -81,7 +128,7 @@ public record TableDescriptor(
         List<IndexDescriptor> changed = new ArrayList<>(indexes);
         changed.replaceAll(old -> old.id() == index.id() ? index : old);
         return new TableDescriptor(
-                id, version + 1, databaseId, name, columns, keyOrdinals, changed, nextIndexId);
+                id, version + 1, databaseId, name, columns, keyOrdinals, changed, nextIndexId, acl);
     }
 
     /** The next version, without the index called {@code indexName}. */
@@ -89,7 +136,7 @@ public record TableDescriptor(
         List<IndexDescriptor> fewer = new ArrayList<>(indexes);
         fewer.removeIf(index -> index.name().equals(indexName));
         return new TableDescriptor(
-                id, version + 1, databaseId, name, columns, keyOrdinals, fewer, nextIndexId);
+                id, version + 1, databaseId, name, columns, keyOrdinals, fewer, nextIndexId, acl);
     }
 
     public Optional<IndexDescriptor> index(String indexName) {

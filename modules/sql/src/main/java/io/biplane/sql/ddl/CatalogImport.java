@@ -7,11 +7,13 @@ import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.DatabaseAccess;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Adds tables whose data was written before their descriptors, as a restore does. */
 @NullMarked
@@ -47,13 +49,25 @@ public final class CatalogImport {
 
     /** Creates databases whose names are free. */
     public Promise<List<DatabaseDescriptor>> createDatabases(
-            KvTransaction transaction, List<String> names) {
+            KvTransaction transaction,
+            List<String> names,
+            Function<String, DatabaseAccess> access) {
         Promise<List<DatabaseDescriptor>> created = Promise.ready(new ArrayList<>());
         for (String name : names) {
-            created = created.flatMap(all ->
-                    store.createDatabase(transaction, name).then(all::add).map(one -> all));
+            created = created.flatMap(
+                    all -> store.createDatabase(transaction, name, access.apply(name))
+                            .then(all::add)
+                            .map(one -> all));
         }
         return created;
+    }
+
+    /** Replaces the privileges of a database that exists. */
+    public void setAccess(
+            KvTransaction transaction, DatabaseDescriptor database, DatabaseAccess access) {
+        if (!access.equals(database.access())) {
+            store.change(transaction, database.with(access));
+        }
     }
 
     public void dropEmptyDatabase(KvTransaction transaction, DatabaseDescriptor database) {
@@ -78,6 +92,7 @@ public final class CatalogImport {
                         model.columns(),
                         model.keyOrdinals(),
                         model.indexes(),
-                        model.nextIndexId()));
+                        model.nextIndexId(),
+                        model.acl()));
     }
 }

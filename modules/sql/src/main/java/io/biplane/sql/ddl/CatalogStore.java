@@ -16,10 +16,13 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
+import io.biplane.sql.privilege.Acl;
+import io.biplane.sql.privilege.DatabaseAccess;
 import io.biplane.sql.types.KeyEncoding;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +42,12 @@ public final class CatalogStore {
 
     /** In the namespace, in place of an id: the last object of that name was dropped. */
     private static final long DROPPED = 0;
+
+    /**
+     * Length of a database's namespace entry if it has default privileges: one byte follows the id.
+     * CREATE TABLE reads that entry anyway, and so reads the descriptor only where it matters.
+     */
+    private static final int MARKED_BYTES = Long.BYTES + 1;
 
     private final Key tenantPrefix;
 
@@ -84,16 +93,23 @@ public final class CatalogStore {
      * @param databaseId of the database in the name, if it exists
      * @param tableId of the table that has the name
      * @param mayBeLeased whether another transaction has dropped a table of that name
+     * @param hasDefaults whether the database has default privileges
      */
-    record NameEntry(Optional<Long> databaseId, Optional<Long> tableId, boolean mayBeLeased) {}
+    record NameEntry(
+            Optional<Long> databaseId,
+            Optional<Long> tableId,
+            boolean mayBeLeased,
+            boolean hasDefaults) {}
 
     /** Also reads the database's entry, so the commit conflicts with a DROP DATABASE. */
     Promise<NameEntry> name(KvTransaction transaction, QualifiedName name) {
         Key database = CatalogKeys.databaseNamespace(tenantPrefix, name.database());
         Key table = CatalogKeys.namespace(tenantPrefix, name);
         return transaction.get(List.of(database, table)).map(values -> {
+            boolean hasDefaults =
+                    values.get(0).filter(entry -> entry.length == MARKED_BYTES).isPresent();
             Optional<Long> databaseId = values.get(0)
-                    .map(CatalogStore::number)
+                    .map(entry -> number(hasDefaults ? Arrays.copyOf(entry, Long.BYTES) : entry))
                     .or(() -> CatalogSnapshot.INITIAL
                             .database(name.database())
                             .map(DatabaseDescriptor::id))
@@ -103,9 +119,23 @@ public final class CatalogStore {
                     ? new NameEntry(
                             databaseId,
                             Optional.empty(),
-                            !transaction.buffersValueIn(Span.of(table)))
-                    : new NameEntry(databaseId, id, false);
+                            !transaction.buffersValueIn(Span.of(table)),
+                            hasDefaults)
+                    : new NameEntry(databaseId, id, false, hasDefaults);
         });
+    }
+
+    /** The owner and grants of a table that {@code creator} creates under an entry's name. */
+    Promise<Acl> aclOfNew(KvTransaction transaction, NameEntry entry, String creator) {
+        if (!entry.hasDefaults()) {
+            return Promise.ready(Acl.of(creator));
+        }
+        return transaction
+                .get(List.of(
+                        CatalogKeys.descriptor(tenantPrefix, entry.databaseId().orElseThrow())))
+                .map(values -> DescriptorCodec.database(values.get(0).orElseThrow())
+                        .access()
+                        .ofNewTable(creator));
     }
 
     /** Whether the last table that had one of these names was dropped. */
@@ -167,20 +197,29 @@ public final class CatalogStore {
     }
 
     /** Creates a database under the next database id. */
-    Promise<DatabaseDescriptor> createDatabase(KvTransaction transaction, String name) {
+    Promise<DatabaseDescriptor> createDatabase(
+            KvTransaction transaction, String name, DatabaseAccess access) {
         return next(
                         transaction,
                         CatalogKeys.nextDatabaseId(tenantPrefix),
                         DatabaseDescriptor.FIRST_ID,
                         1)
                 .map(id -> {
-                    DatabaseDescriptor database = new DatabaseDescriptor(id, name);
-                    transaction.put(CatalogKeys.databaseNamespace(tenantPrefix, name), bytes(id));
-                    transaction.put(
-                            CatalogKeys.descriptor(tenantPrefix, id),
-                            DescriptorCodec.encode(database));
+                    DatabaseDescriptor database = new DatabaseDescriptor(id, name, 1, access);
+                    change(transaction, database);
                     return database;
                 });
+    }
+
+    /** Puts a version of a database in place of the one that {@code transaction} has read. */
+    void change(KvTransaction transaction, DatabaseDescriptor database) {
+        int length = database.access().hasDefaults() ? MARKED_BYTES : Long.BYTES;
+        transaction.put(
+                CatalogKeys.databaseNamespace(tenantPrefix, database.name()),
+                Arrays.copyOf(bytes(database.id()), length));
+        transaction.put(
+                CatalogKeys.descriptor(tenantPrefix, database.id()),
+                DescriptorCodec.encode(database));
     }
 
     /** Drops a database whose tables {@code transaction} has dropped. */

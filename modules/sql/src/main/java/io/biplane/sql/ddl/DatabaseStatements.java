@@ -13,6 +13,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.DatabaseAccess;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
@@ -37,12 +38,14 @@ final class DatabaseStatements {
         this.store = store;
     }
 
-    Promise<String> create(Statement.CreateDatabase create, KvTransaction transaction) {
+    Promise<String> create(
+            Statement.CreateDatabase create, KvTransaction transaction, String owner) {
         Name name = create.name();
         return store.load(transaction).flatMap(catalog -> {
             if (catalog.database(name.text()).isEmpty()) {
                 checkRoom(catalog, 1);
-                return store.createDatabase(transaction, name.text()).map(made -> create.tag());
+                return store.createDatabase(transaction, name.text(), DatabaseAccess.of(owner))
+                        .map(made -> create.tag());
             }
             if (!create.isIfNotExists()) {
                 throw new SqlException(
@@ -114,7 +117,7 @@ final class DatabaseStatements {
         return new SqlException(SqlState.WARNING, "rejected (sql_safe_updates = true): " + what);
     }
 
-    /** Databases have neither owners nor regions; {@code pg_database} names root too. */
+    /** Databases have no regions. */
     static SchemaStatements.Table show(CatalogSnapshot catalog) {
         List<Output> outputs = List.of(
                 new Output("database_name", SqlType.STRING),
@@ -128,7 +131,12 @@ final class DatabaseStatements {
         List<Object[]> rows = new ArrayList<>();
         for (DatabaseDescriptor database : catalog.databases()) {
             rows.add(new Object[] {
-                database.name(), "root", Null.NULL, Null.NULL, new SqlArray(List.of()), Null.NULL
+                database.name(),
+                database.access().database().owner(),
+                Null.NULL,
+                Null.NULL,
+                new SqlArray(List.of()),
+                Null.NULL
             });
         }
         return new SchemaStatements.Table(outputs, rows);

@@ -1,10 +1,8 @@
 package io.biplane.sql.ddl;
 
-import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.bind.TableNames;
-import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -12,7 +10,6 @@ import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -90,7 +87,7 @@ final class IndexStatements {
 
     Promise<String> drop(Statement.DropIndex drop, KvTransaction transaction, String database) {
         return store.load(transaction).flatMap(catalog -> {
-            Optional<TableDescriptor> table = owner(catalog, database, drop);
+            Optional<TableDescriptor> table = IndexNames.owner(catalog, database, drop);
             if (table.isEmpty() && drop.isIfExists()) {
                 return Promise.ready("DROP INDEX");
             }
@@ -119,25 +116,6 @@ final class IndexStatements {
     /** Within a larger transaction the table is its own, and all is done at once. */
     private void isHalfDone(TableDescriptor table, IndexDescriptor index, boolean isNew) {
         halfDone = looks.map(any -> new HalfDone(table, index, isNew, false));
-    }
-
-    /** The table with the index; 42702 if several have one of that name and none is meant. */
-    private static Optional<TableDescriptor> owner(
-            CatalogSnapshot catalog, String database, Statement.DropIndex drop) {
-        Name index = drop.index();
-        if (drop.table().isPresent()) {
-            TableDescriptor table =
-                    TableNames.resolve(catalog, database, drop.table().get());
-            return Optional.of(table).filter(known -> known.index(index.text()).isPresent());
-        }
-        List<TableDescriptor> owners =
-                catalog
-                        .tables(TableNames.database(catalog, new Name(database, 0))
-                                .id())
-                        .stream()
-                        .filter(table -> table.index(index.text()).isPresent())
-                        .toList();
-        return IndexNames.onlyOwner(owners, index);
     }
 
     private Promise<String> change(

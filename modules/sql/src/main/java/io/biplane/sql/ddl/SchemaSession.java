@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  * What a schema change needs from the session that runs it.
  *
  * @param settings by which constants in DEFAULT expressions and index predicates are parsed
+ * @param user who owns what it creates
  * @param database the name of the current database, which may not exist
  * @param isSafeUpdates the value of {@code sql_safe_updates}
  * @param searchPath the schemas of {@code search_path} that exist
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 @NullMarked
 public record SchemaSession(
         TextSettings settings,
+        String user,
         String database,
         boolean isSafeUpdates,
         List<String> searchPath,

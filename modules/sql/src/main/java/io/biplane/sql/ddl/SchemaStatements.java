@@ -2,6 +2,7 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
@@ -162,6 +163,7 @@ public final class SchemaStatements {
     /** Whether {@code statement} changes the catalog. */
     public static boolean isChange(Statement.Schema statement) {
         return statement instanceof Statement.DatabaseChange
+                || statement instanceof PrivilegeStatement.Change
                 || statement instanceof Statement.CreateTable
                 || statement instanceof Statement.DropTable
                 || statement instanceof Statement.CreateIndex
@@ -184,7 +186,7 @@ public final class SchemaStatements {
             return drop(drop, 0, transaction, session);
         }
         if (statement instanceof Statement.CreateDatabase create) {
-            return new DatabaseStatements(store).create(create, transaction);
+            return new DatabaseStatements(store).create(create, transaction, session.user());
         }
         if (statement instanceof Statement.DropDatabase drop) {
             return new DatabaseStatements(store).drop(drop, transaction, session);
@@ -224,15 +226,17 @@ public final class SchemaStatements {
             // A server that has not seen the drop would resolve the name to the old table, and
             // acknowledge writes that nobody can read.
             Promise<?> free = entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
-            return free.flatMap(released -> store.allocateId(transaction)).map(id -> {
-                store.create(
-                        transaction,
-                        qualified,
-                        TableDefinitions.describe(create, id, session.settings())
-                                .in(databaseId));
-                made.add(id);
-                return "CREATE TABLE";
-            });
+            return free.flatMap(released -> store.aclOfNew(transaction, entry, session.user()))
+                    .flatMap(acl -> store.allocateId(transaction).map(id -> {
+                        store.create(
+                                transaction,
+                                qualified,
+                                TableDefinitions.describe(create, id, session.settings())
+                                        .in(databaseId)
+                                        .with(acl, 1));
+                        made.add(id);
+                        return "CREATE TABLE";
+                    }));
         });
     }
 

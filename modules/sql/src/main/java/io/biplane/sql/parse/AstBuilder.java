@@ -117,6 +117,15 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.SystemGrantContext grant) {
             return GrantSyntax.system(grant);
         }
+        if (kind instanceof BiplaneSqlParser.ObjectGrantContext grant) {
+            return GrantSyntax.object(grant);
+        }
+        if (kind instanceof BiplaneSqlParser.DefaultPrivilegesContext defaults) {
+            return GrantSyntax.defaults(defaults);
+        }
+        if (kind instanceof BiplaneSqlParser.OwnerChangeContext owner) {
+            return GrantSyntax.owner(owner);
+        }
         return sessionStatement(kind);
     }
 

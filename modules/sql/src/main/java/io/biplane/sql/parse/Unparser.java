@@ -7,6 +7,7 @@ import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
@@ -126,6 +127,9 @@ public final class Unparser {
     }
 
     private static String schema(Statement.Schema schema) {
+        if (schema instanceof PrivilegeStatement privileges) {
+            return GrantSyntax.unparse(privileges);
+        }
         if (schema instanceof Statement.CreateTable create) {
             List<String> elements = new ArrayList<>();
             create.columns().forEach(column -> elements.add(column(column)));

@@ -41,27 +41,8 @@ final class UnsupportedStatements {
                     "drop schema",
                     "show create database",
                     "show schemas"),
-            new Group(
-                    "There are no privileges: users use all tables, members of admin do all else.",
-                    "alter default",
-                    "drop owned",
-                    "grant all",
-                    "grant create",
-                    "grant delete",
-                    "grant insert",
-                    "grant select",
-                    "grant update",
-                    "grant usage",
-                    "reassign",
-                    "revoke all",
-                    "revoke create",
-                    "revoke delete",
-                    "revoke insert",
-                    "revoke select",
-                    "revoke update",
-                    "revoke usage",
-                    "set role",
-                    "show grants"),
+            new Group("Use REASSIGN OWNED, REVOKE and DROP TABLE.", "drop owned"),
+            new Group("Connect as that user, or GRANT the role to this one.", "set role"),
             new Group(
                     "Use unique_rowid() for ids.",
                     "alter sequence",
@@ -128,7 +109,7 @@ final class UnsupportedStatements {
 
     /** What may follow the name in ALTER TABLE, INDEX, DATABASE and RANGE. */
     private static final List<String> RANGE_ACTIONS =
-            List.of("configure", "relocate", "scatter", "split", "unsplit");
+            List.of("configure", "owner", "relocate", "scatter", "split", "unsplit");
 
     /** Words of the longest head. */
     private static final int HEAD_WORDS = 3;

@@ -123,6 +123,11 @@ public final class CatalogTables {
         return find(CATALOG_SCHEMA, "pg_class").orElseThrow();
     }
 
+    /** The same for one that asks for privileges. */
+    public static TableDescriptor users() {
+        return find(CATALOG_SCHEMA, "pg_authid").orElseThrow();
+    }
+
     /** The same for one that asks for variables. */
     public static TableDescriptor settings() {
         return find(CATALOG_SCHEMA, "pg_settings").orElseThrow();

@@ -2,10 +2,13 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.privilege.Acl;
+import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -35,7 +38,11 @@ final class InformationRows {
 
     static void schemata(SystemCatalog catalog, RowWriter out) {
         out.columns("catalog_name", "schema_name", "schema_owner");
-        ServerRows.schemas().forEach(name -> out.row(database(catalog), name, Roles.ROOT));
+        ServerRows.schemas()
+                .forEach(name -> out.row(
+                        database(catalog),
+                        name,
+                        PrivilegeFunctions.ofSchema(catalog, name).owner()));
     }
 
     static void tables(SystemCatalog catalog, RowWriter out) {
@@ -322,17 +329,20 @@ final class InformationRows {
                 "with_hierarchy");
         for (Relation relation : catalog.relations().all()) {
             if (!relation.isSystem() && !relation.isIndex()) {
-                for (String privilege : PRIVILEGES) {
-                    out.row(
-                            Roles.ROOT,
-                            Roles.ROOT,
-                            database(catalog),
-                            relation.schema(),
-                            relation.name(),
-                            privilege,
-                            YES,
-                            privilege.equals("SELECT") ? YES : NO);
-                }
+                Acl acl = relation.table().acl();
+                acl.with(Collections.singletonMap(acl.owner(), PrivilegeSet.EVERYTHING))
+                        .grants()
+                        .forEach((grantee, held) -> PRIVILEGES.stream()
+                                .filter(held::has)
+                                .forEach(privilege -> out.row(
+                                        acl.owner(),
+                                        grantee,
+                                        database(catalog),
+                                        relation.schema(),
+                                        relation.name(),
+                                        privilege,
+                                        held.mayGrant(privilege) ? YES : NO,
+                                        privilege.equals("SELECT") ? YES : NO)));
             }
         }
     }

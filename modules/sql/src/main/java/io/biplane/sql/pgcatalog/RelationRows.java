@@ -39,7 +39,7 @@ final class RelationRows {
                     relation.oid(),
                     relation.name(),
                     relation.schemaOid(),
-                    ObjectIds.ROOT,
+                    SqlRole.oidOf(relation.table().acl().owner()),
                     isView ? 0 : relation.isIndex() ? ObjectIds.BTREE : ObjectIds.HEAP,
                     isView ? 0 : relation.oid(),
                     relation.isIndex() ? 0.0 : -1.0,
@@ -253,7 +253,7 @@ final class RelationRows {
                 out.row(
                         relation.schema(),
                         relation.name(),
-                        Roles.ROOT,
+                        relation.table().acl().owner(),
                         hasIndexes,
                         false,
                         false,

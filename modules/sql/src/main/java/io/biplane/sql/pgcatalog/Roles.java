@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Rows about users and roles. */
 final class Roles {
-    /** Owner of everything. */
+    /** Owner of the system's objects. */
     static final String ROOT = "root";
 
     /** What is shown where a password would be. Source: PostgreSQL's view {@code pg_roles}. */

@@ -51,9 +51,13 @@ final class ServerRows {
         return SCHEMAS.stream().map(Schema::name).toList();
     }
 
-    static void schemas(RowWriter out) {
+    static void schemas(SystemCatalog catalog, RowWriter out) {
         out.columns("oid", "nspname", "nspowner");
-        SCHEMAS.forEach(schema -> out.row(schema.oid(), schema.name(), ObjectIds.ROOT));
+        SCHEMAS.forEach(schema -> out.row(
+                schema.oid(),
+                schema.name(),
+                SqlRole.oidOf(
+                        PrivilegeFunctions.ofSchema(catalog, schema.name()).owner())));
     }
 
     static void descriptions(RowWriter out) {
@@ -93,7 +97,7 @@ final class ServerRows {
             out.row(
                     database.id(),
                     database.name(),
-                    ObjectIds.ROOT,
+                    SqlRole.oidOf(database.access().database().owner()),
                     UTF8,
                     "c",
                     true,

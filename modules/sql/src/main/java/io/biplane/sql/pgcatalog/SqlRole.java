@@ -22,6 +22,10 @@ public record SqlRole(
     }
 
     long oid() {
+        return oidOf(name);
+    }
+
+    static long oidOf(String name) {
         return name.equals(Roles.ROOT) ? ObjectIds.ROOT : ObjectIds.named(name);
     }
 }

@@ -55,7 +55,7 @@ public final class SystemCatalog implements CatalogNames {
         SOURCES.put(pg + "pg_database", new Source(true, ServerRows::databases));
         same(pg + "pg_description", ServerRows::descriptions);
         same(pg + "pg_language", TypeRows::languages);
-        same(pg + "pg_namespace", ServerRows::schemas);
+        SOURCES.put(pg + "pg_namespace", new Source(true, ServerRows::schemas));
         same(pg + "pg_operator", TypeRows::operators);
         same(pg + "pg_proc", TypeRows::procedures);
         SOURCES.put(pg + "pg_shdescription", new Source(true, ServerRows::sharedDescriptions));

@@ -244,24 +244,17 @@ final class SystemFunctions {
         BODIES.put("pg_tablespace_location", (c, a) -> "");
     }
 
-    /** There are no privileges yet: who is in a virtual cluster may use what is there. */
     private static void privileges() {
-        for (String object : List.of(
-                "database", "function", "language", "schema", "sequence", "tablespace", "type")) {
+        // Only built-in objects of these kinds exist, and everyone may use them.
+        for (String object : List.of("function", "language", "sequence", "tablespace", "type")) {
             BODIES.put("has_" + object + "_privilege", (c, a) -> true);
         }
-        BODIES.put("has_table_privilege", (c, a) -> onTable(c, a[a.length - 2]));
-        BODIES.put("has_any_column_privilege", (c, a) -> onTable(c, a[a.length - 2]));
-        BODIES.put("has_column_privilege", (c, a) -> onTable(c, a[a.length - 3]));
+        BODIES.put("has_database_privilege", PrivilegeFunctions::onDatabase);
+        BODIES.put("has_schema_privilege", PrivilegeFunctions::onSchema);
+        BODIES.put("has_table_privilege", (c, a) -> PrivilegeFunctions.onTable(c, a, 1));
+        BODIES.put("has_any_column_privilege", (c, a) -> PrivilegeFunctions.onTable(c, a, 1));
+        BODIES.put("has_column_privilege", (c, a) -> PrivilegeFunctions.onTable(c, a, 2));
         BODIES.put("pg_has_role", SystemFunctions::hasRole);
-    }
-
-    /** NULL for an id that no table has; 42P01 for such a name. */
-    private static Object onTable(SystemCatalog catalog, Object table) {
-        if (table instanceof String name) {
-            return catalog.oid("regclass", name) != 0;
-        }
-        return orNull(catalog.relations().withOid((Long) table).map(found -> true));
     }
 
     private static Object hasRole(SystemCatalog catalog, Object[] arguments) {

@@ -62,6 +62,23 @@ public record GrantChange(
         }
     }
 
+    /**
+     * The grantees without root and admin, who hold everything; fails with 0LP01 if they would lose
+     * something.
+     */
+    public List<String> changedGrantees(String kind) {
+        for (String grantee : grantees) {
+            if (!isGrant && Principal.isBuiltIn(grantee)) {
+                throw new SqlException(
+                        SqlState.INVALID_GRANT_OPERATION,
+                        "user " + grantee + " must have exactly [ALL] privileges on " + kind);
+            }
+        }
+        return grantees.stream()
+                .filter(grantee -> !Principal.isBuiltIn(grantee))
+                .toList();
+    }
+
     /** @param every the privileges that ALL stands for */
     public PrivilegeSet applyTo(PrivilegeSet held, List<String> every) {
         return isGrant

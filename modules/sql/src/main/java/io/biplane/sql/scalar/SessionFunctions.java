@@ -18,16 +18,6 @@ public final class SessionFunctions {
     /** What asks for names or definitions of objects: result, name, arguments. */
     private static final List<String> OF_CATALOG = List.of(
             "string col_description oid int8",
-            "bool has_any_column_privilege name string string",
-            "bool has_any_column_privilege string string",
-            "bool has_any_column_privilege oid string",
-            "bool has_column_privilege name string string string",
-            "bool has_column_privilege string string string",
-            "bool has_column_privilege oid int8 string",
-            "bool has_table_privilege name oid string",
-            "bool has_table_privilege name string string",
-            "bool has_table_privilege string string",
-            "bool has_table_privilege oid string",
             "string obj_description oid name",
             "string obj_description oid",
             "string pg_get_constraintdef oid",
@@ -56,16 +46,8 @@ public final class SessionFunctions {
             "name current_user",
             "timestamptz follower_read_timestamp",
             "string format_type oid int8",
-            "bool has_database_privilege name string",
-            "bool has_database_privilege name name string",
-            "bool has_database_privilege name oid string",
-            "bool has_database_privilege oid string",
             "bool has_function_privilege oid string",
             "bool has_language_privilege oid string",
-            "bool has_schema_privilege name string",
-            "bool has_schema_privilege name name string",
-            "bool has_schema_privilege name oid string",
-            "bool has_schema_privilege oid string",
             "bool has_sequence_privilege oid string",
             "bool has_tablespace_privilege name string",
             "bool has_type_privilege oid string",
@@ -126,6 +108,27 @@ public final class SessionFunctions {
             "regtype to_regtype string",
             "string version");
 
+    /** An overload that takes a name precedes that for an id, so a literal is read as a name. */
+    private static final List<String> OF_USERS = List.of(
+            "bool has_any_column_privilege name string string",
+            "bool has_any_column_privilege string string",
+            "bool has_any_column_privilege oid string",
+            "bool has_column_privilege name string string string",
+            "bool has_column_privilege string string string",
+            "bool has_column_privilege oid int8 string",
+            "bool has_database_privilege name name string",
+            "bool has_database_privilege name string",
+            "bool has_database_privilege name oid string",
+            "bool has_database_privilege oid string",
+            "bool has_schema_privilege name name string",
+            "bool has_schema_privilege name string",
+            "bool has_schema_privilege name oid string",
+            "bool has_schema_privilege oid string",
+            "bool has_table_privilege name string string",
+            "bool has_table_privilege string string",
+            "bool has_table_privilege name oid string",
+            "bool has_table_privilege oid string");
+
     /** Those that make something of a NULL. */
     private static final List<String> LENIENT = List.of("format_type", "set_config");
 
@@ -134,6 +137,7 @@ public final class SessionFunctions {
 
     static {
         OF_CATALOG.forEach(signature -> add(signature, SessionNeed.CATALOG));
+        OF_USERS.forEach(signature -> add(signature, SessionNeed.USERS));
         OF_SESSION.forEach(signature -> add(signature, SessionNeed.SESSION));
     }
 

@@ -6,5 +6,7 @@ public enum SessionNeed {
     /** Its variables or its user. */
     SESSION,
     /** Names or definitions from the catalog, which has to be the newest then. */
-    CATALOG
+    CATALOG,
+    /** Privileges, for which the users have to be the newest too. */
+    USERS
 }

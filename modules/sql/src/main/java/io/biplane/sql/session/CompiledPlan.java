@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param columns of its result
  * @param evaluators what running it has compiled
  * @param need what it asks of the session
+ * @param uses the privileges that it needs
  * @param constants of its text, which it takes as parameters; for a text without placeholders
  */
 record CompiledPlan(
@@ -27,9 +28,10 @@ record CompiledPlan(
         List<ResultColumn> columns,
         Evaluators evaluators,
         SessionNeed need,
+        List<TableUse> uses,
         Optional<Object[]> constants) {
     /** A plan that has not run yet, of that statement. */
-    static CompiledPlan of(PhysicalPlan plan, BoundStatement statement) {
+    static CompiledPlan of(PhysicalPlan plan, BoundStatement statement, List<TableUse> uses) {
         List<Optional<ColumnOrigin>> origins = statement.origins();
         List<ResultColumn> columns = new ArrayList<>(origins.size());
         for (int i = 0; i < plan.outputs().size(); i++) {
@@ -41,6 +43,7 @@ record CompiledPlan(
                 Collections.unmodifiableList(columns),
                 Evaluators.create(),
                 need(plan),
+                uses,
                 Optional.empty());
     }
 
@@ -48,12 +51,12 @@ record CompiledPlan(
     CompiledPlan withoutParameters() {
         PhysicalPlan same = new PhysicalPlan(
                 plan.action(), plan.outputs(), List.of(), plan.tables(), plan.nodeCount());
-        return new CompiledPlan(same, columns, evaluators, need, constants);
+        return new CompiledPlan(same, columns, evaluators, need, uses, constants);
     }
 
     /** The plan of a text that has {@code values} where this one takes parameters. */
     CompiledPlan with(Object[] values) {
-        return new CompiledPlan(plan, columns, evaluators, need, Optional.of(values));
+        return new CompiledPlan(plan, columns, evaluators, need, uses, Optional.of(values));
     }
 
     /** What it runs with when the client sent {@code values}, which may not be any. */

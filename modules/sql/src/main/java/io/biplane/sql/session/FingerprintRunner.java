@@ -41,18 +41,21 @@ final class FingerprintRunner {
     private final SessionVariables variables;
     private final PastReads past;
     private final StatementBounds bounds;
+    private final Authorizer authorizer;
 
     FingerprintRunner(
             TenantSql server,
             ControlPlane controlPlane,
             SessionVariables variables,
             PastReads past,
-            StatementBounds bounds) {
+            StatementBounds bounds,
+            Authorizer authorizer) {
         this.server = server;
         this.controlPlane = controlPlane;
         this.variables = variables;
         this.past = past;
         this.bounds = bounds;
+        this.authorizer = authorizer;
     }
 
     static List<ResultColumn> columns(FingerprintStatement statement) {
@@ -78,7 +81,10 @@ final class FingerprintRunner {
                     }
                     RangeStatement.OfTable table =
                             ((FingerprintStatement.FromTable) statement).table();
-                    return past.begin(at, work).flatMap(then -> indexes(port, table, then));
+                    return past.begin(at, work)
+                            .flatMap(then -> authorizer
+                                    .check(then.catalog(), statement)
+                                    .flatMap(allowed -> indexes(port, table, then)));
                 })
                 .map(rows -> StatementResult.rows(
                         columns(statement), rows, statement.tag() + " " + rows.size(), work));

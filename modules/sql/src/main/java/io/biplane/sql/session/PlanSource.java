@@ -84,7 +84,17 @@ final class PlanSource {
     private final KvConnection connection;
     private final StatementBounds bounds;
 
-    PlanSource(TenantSql server, KvConnection connection, StatementBounds bounds) {
+    private final Authorizer authorizer;
+    private final TransactionScope transaction;
+
+    PlanSource(
+            TenantSql server,
+            KvConnection connection,
+            StatementBounds bounds,
+            Authorizer authorizer,
+            TransactionScope transaction) {
+        this.authorizer = authorizer;
+        this.transaction = transaction;
         this.server = server;
         this.connection = connection;
         this.bounds = bounds;
@@ -104,12 +114,39 @@ final class PlanSource {
     }
 
     /**
-     * The plan of {@code request}.
+     * The plan of {@code request}; fails with 42501 unless the session's user may run it now.
      *
      * @param changedCatalog the catalog of a transaction that has changed it; its plans are not
      *     shared
      */
     Promise<CompiledPlan> plan(
+            Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
+        Promise<CompiledPlan> planned = fitting(request, changedCatalog, work);
+        return authorizer.isRoot() || isAllowedAtOnce(planned)
+                ? planned
+                : planned.flatMap(compiled -> compiled.uses().isEmpty()
+                        ? Promise.ready(compiled)
+                        : present(work).flatMap(catalog -> authorizer.check(catalog, compiled)));
+    }
+
+    private boolean isAllowedAtOnce(Promise<CompiledPlan> planned) {
+        Optional<CatalogSnapshot> leased = server.catalogCache().leased();
+        return leased.isPresent()
+                && !transaction.hasChangedCatalog()
+                && planned.isComplete()
+                && planned.outcome() instanceof Promise.Success<CompiledPlan> cached
+                && authorizer.allowsAtOnce(cached.value().uses(), leased.get());
+    }
+
+    /** The catalog whose grants hold now, also in a transaction that reads the past. */
+    Promise<CatalogSnapshot> present(WorkCounters work) {
+        return transaction.hasChangedCatalog()
+                ? Promise.ready(transaction.changedCatalog().orElseThrow())
+                : catalog(work);
+    }
+
+    /** A plan that takes the values as they are sent. */
+    private Promise<CompiledPlan> fitting(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
         Promise<CompiledPlan> planned = inferring(request, changedCatalog, work);
         // A cached plan that fits is the rule, and whoever asks is quicker with a promise that is
@@ -233,7 +270,8 @@ final class PlanSource {
                 server.environment().isCheckingPlans()
                         ? PlanCodec.statement(PlanCodec.encode(plan), server.tenantPrefix())
                         : plan,
-                bound.statement());
+                bound.statement(),
+                TableUse.of(request.statement(), bound));
     }
 
     /**

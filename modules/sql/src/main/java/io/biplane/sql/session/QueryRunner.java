@@ -201,7 +201,10 @@ final class QueryRunner {
 
     /** Reads the system tables of the plan whose rows are stored in the cluster. */
     private Promise<?> fetch(PhysicalPlan plan) {
-        return fetch(plan, CatalogTables.jobs(), JobPort::jobs)
+        Promise<?> users = plan.tables().contains(CatalogTables.users())
+                ? bounds.cancellation().orCancelled(controlPlane.users())
+                : Promise.ready(true);
+        return users.flatMap(known -> fetch(plan, CatalogTables.jobs(), JobPort::jobs))
                 .flatMap(done -> fetch(plan, CatalogTables.schedules(), JobPort::schedules));
     }
 

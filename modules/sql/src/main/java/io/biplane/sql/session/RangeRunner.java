@@ -57,6 +57,7 @@ final class RangeRunner {
     private final SessionVariables variables;
     private final PlanSource plans;
     private final StatementBounds bounds;
+    private final Authorizer authorizer;
 
     RangeRunner(
             TenantSql server,
@@ -64,13 +65,15 @@ final class RangeRunner {
             TransactionScope transaction,
             SessionVariables variables,
             PlanSource plans,
-            StatementBounds bounds) {
+            StatementBounds bounds,
+            Authorizer authorizer) {
         this.server = server;
         this.controlPlane = controlPlane;
         this.transaction = transaction;
         this.variables = variables;
         this.plans = plans;
         this.bounds = bounds;
+        this.authorizer = authorizer;
     }
 
     /** The query within a statement, if it has one. */
@@ -103,7 +106,7 @@ final class RangeRunner {
 
     Promise<StatementResult> run(RangeStatement statement, Points points, WorkCounters work) {
         return cancellable(controlPlane.ranges(statement))
-                .flatMap(ranges -> plans.newestCatalog(transaction.changedCatalog(), work)
+                .flatMap(ranges -> authorized(statement, work)
                         .flatMap(catalog -> rows(statement, new Scope(ranges, catalog, points))))
                 .map(rows -> StatementResult.rows(
                         columns(statement), rows, statement.tag() + " " + rows.size(), work));
@@ -115,10 +118,16 @@ final class RangeRunner {
             BiFunction<Expr, SqlType, Object> constant,
             WorkCounters work) {
         return cancellable(controlPlane.zones(statement))
-                .flatMap(zones -> plans.newestCatalog(transaction.changedCatalog(), work)
+                .flatMap(zones -> authorized(statement, work)
                         .flatMap(catalog -> new ZoneRunner(
                                         zones, catalog, variables.database(), bounds)
                                 .run(statement, constant, work)));
+    }
+
+    /** The catalog, if the user may run the statement. */
+    private Promise<CatalogSnapshot> authorized(RangeStatement statement, WorkCounters work) {
+        return plans.newestCatalog(transaction.changedCatalog(), work)
+                .flatMap(catalog -> authorizer.check(catalog, statement));
     }
 
     /** What one statement works with. */

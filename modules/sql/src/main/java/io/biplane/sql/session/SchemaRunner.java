@@ -1,10 +1,14 @@
 package io.biplane.sql.session;
 
 import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.ddl.GrantTargets;
+import io.biplane.sql.ddl.PrivilegeChanges;
+import io.biplane.sql.ddl.PrivilegeListing;
 import io.biplane.sql.ddl.SchemaSession;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.ddl.SchemaStatements.Finish;
@@ -21,11 +25,15 @@ import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.pgcatalog.SystemCatalog;
+import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -45,6 +53,7 @@ final class SchemaRunner {
     private final SessionVariables variables;
     private final PlanSource plans;
     private final StatementBounds bounds;
+    private final Authorizer authorizer;
 
     SchemaRunner(
             TenantSql server,
@@ -52,7 +61,8 @@ final class SchemaRunner {
             TransactionScope transaction,
             SessionContext view,
             PlanSource plans,
-            StatementBounds bounds) {
+            StatementBounds bounds,
+            Authorizer authorizer) {
         this.server = server;
         this.connection = ports.kv();
         this.controlPlane = ports.controlPlane();
@@ -61,6 +71,7 @@ final class SchemaRunner {
         this.variables = view.sessionVariables();
         this.plans = plans;
         this.bounds = bounds;
+        this.authorizer = authorizer;
     }
 
     private SchemaStatements statements() {
@@ -70,6 +81,7 @@ final class SchemaRunner {
     private SchemaSession session() {
         return new SchemaSession(
                 variables.textSettings(),
+                view.user(),
                 variables.database(),
                 variables.isOn("sql_safe_updates"),
                 SystemCatalog.searchPath(view),
@@ -93,9 +105,9 @@ final class SchemaRunner {
                     "cannot execute a schema change in a read-only transaction");
         }
         controlPlane.checkSchemaChange();
-        return statement instanceof Statement.DatabaseChange change
+        return statement instanceof Statement.CreateDatabase
                 ? bounds.cancellation()
-                        .orCancelled(controlPlane.checkAdmin(change.tag()))
+                        .orCancelled(controlPlane.require(SystemPrivilege.CREATEDB))
                         .flatMap(allowed -> change(statement, open, work))
                 : change(statement, open, work);
     }
@@ -106,11 +118,34 @@ final class SchemaRunner {
             return attempt(statement, 0, work);
         }
         KvTransaction kv = new CountingTransaction(open.get().kv(), bounds.resources(work));
-        return statements()
-                .change(statement, kv, session())
+        return authorized(statements(), statement, kv)
                 .flatMap(tag -> statements().catalog(kv).map(catalog -> {
                     transaction.catalogChanged(catalog, SchemaStatements.isReplacing(statement));
                     return StatementResult.done(tag, work);
+                }));
+    }
+
+    /**
+     * Buffers a change if the user may make it. The users and grants are read in its transaction,
+     * so it conflicts with a concurrent REVOKE or DROP USER.
+     */
+    private Promise<String> authorized(
+            SchemaStatements statements, Statement.Schema statement, KvTransaction kv) {
+        if (authorizer.isRoot() && !(statement instanceof PrivilegeStatement)) {
+            return statements.change(statement, kv, session());
+        }
+        return controlPlane
+                .users(kv)
+                .flatMap(users -> statements.catalog(kv).flatMap(catalog -> {
+                    Principal user = authorizer.own(users);
+                    authorizer.rules(user, catalog).check(statement);
+                    if (!(statement instanceof PrivilegeStatement.Change change)) {
+                        return statements.change(statement, kv, session());
+                    }
+                    new PrivilegeChanges(
+                                    new GrantTargets(catalog, variables.database(), users), user)
+                            .run(change, server.catalogStore(), kv);
+                    return Promise.ready(change.tag());
                 }));
     }
 
@@ -122,7 +157,7 @@ final class SchemaRunner {
                 server.catalogStore(), table -> bounds.cancellation().orCancelled(isEmpty(table)));
         Promise<String> changing;
         try {
-            changing = statements.change(statement, kv, session());
+            changing = authorized(statements, statement, kv);
         } catch (SqlException failure) {
             changing = Promise.failed(failure.error());
         }
@@ -248,11 +283,17 @@ final class SchemaRunner {
 
     private Promise<StatementResult> show(Statement.Schema statement, WorkCounters work) {
         boolean isList = statement instanceof Statement.ShowTables
-                || statement instanceof Statement.ShowDatabases;
+                || statement instanceof Statement.ShowDatabases
+                || statement instanceof PrivilegeStatement;
         if (isList && transaction.changedCatalog().isEmpty()) {
             server.catalogCache().invalidate();
         }
-        return lookUp(catalog -> result(statement, catalog, work), work);
+        Promise<SortedMap<String, Principal>> users =
+                authorizer.isRoot() && !(statement instanceof PrivilegeStatement)
+                        ? Promise.ready(Principal.builtIn())
+                        : authorizer.users();
+        return users.flatMap(known ->
+                lookUp(catalog -> result(shown(statement, catalog, known), work), work));
     }
 
     /**
@@ -274,10 +315,21 @@ final class SchemaRunner {
         });
     }
 
-    private StatementResult result(
-            Statement.Schema statement, CatalogSnapshot catalog, WorkCounters work) {
-        SchemaStatements.Table table =
-                SchemaStatements.show(statement, catalog, variables.database());
+    private SchemaStatements.Table shown(
+            Statement.Schema statement, CatalogSnapshot catalog, Map<String, Principal> users) {
+        ObjectRules rules = authorizer.rules(authorizer.own(users), catalog);
+        rules.check(statement);
+        PrivilegeListing listing = new PrivilegeListing(
+                new GrantTargets(catalog, variables.database(), users), rules.user());
+        if (statement instanceof PrivilegeStatement.ShowGrants show) {
+            return listing.grants(show);
+        }
+        return statement instanceof PrivilegeStatement.ShowDefaults show
+                ? listing.defaults(show.defaults())
+                : SchemaStatements.show(statement, rules.listedBy(statement), variables.database());
+    }
+
+    private static StatementResult result(SchemaStatements.Table table, WorkCounters work) {
         return StatementResult.rows(
                 QueryRunner.columns(table.outputs()),
                 table.rows(),

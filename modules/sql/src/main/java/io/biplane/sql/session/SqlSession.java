@@ -50,6 +50,7 @@ public final class SqlSession {
     private final PreparedStatements prepared = new PreparedStatements();
     private final ControlPlane controlPlane;
     private final StatementRunner runner;
+    private final Authorizer authorizer;
     private final StatementBounds bounds;
     private final List<Notice> notices = new ArrayList<>();
     private boolean isBusy;
@@ -76,7 +77,8 @@ public final class SqlSession {
         this.view = new SessionContext(server, variables, settings, prepared);
         variables.release(view.release());
         this.controlPlane = ports.controlPlane();
-        this.runner = new StatementRunner(server, ports, transaction, view, bounds);
+        this.authorizer = new Authorizer(user, controlPlane, variables, bounds);
+        this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);
     }
 
     /**
@@ -381,10 +383,15 @@ public final class SqlSession {
 
     /** Runs {@code start} unless the session's user has been dropped. */
     private Promise<StatementResult> ifUserExists(Start start) {
-        Promise<Boolean> checked = controlPlane.checkUser();
-        return checked.isComplete() && checked.outcome() instanceof Promise.Success<Boolean>
-                ? start.run()
-                : bounds.cancellation().orCancelled(checked).flatMap(exists -> start.run());
+        Promise<Long> checked = controlPlane.checkUser();
+        if (checked.isComplete() && checked.outcome() instanceof Promise.Success<Long> revision) {
+            authorizer.onRevision(revision.value());
+            return start.run();
+        }
+        return bounds.cancellation()
+                .orCancelled(checked)
+                .then(authorizer::onRevision)
+                .flatMap(exists -> start.run());
     }
 
     private Promise<StatementResult> dispatch(

@@ -66,7 +66,8 @@ final class StatementRunner {
             SessionPorts ports,
             TransactionScope transaction,
             SessionContext view,
-            StatementBounds bounds) {
+            StatementBounds bounds,
+            Authorizer authorizer) {
         this.server = server;
         this.connection = ports.kv();
         this.controlPlane = ports.controlPlane();
@@ -74,12 +75,14 @@ final class StatementRunner {
         this.variables = view.sessionVariables();
         this.view = view;
         this.bounds = bounds;
-        this.plans = new PlanSource(server, connection, bounds);
+        this.plans = new PlanSource(server, connection, bounds, authorizer, transaction);
         this.past = new PastReads(server, connection, transaction, view, bounds);
         this.queries = new QueryRunner(server, ports, transaction, view, plans, past, bounds);
-        this.ranges = new RangeRunner(server, controlPlane, transaction, variables, plans, bounds);
-        this.fingerprints = new FingerprintRunner(server, controlPlane, variables, past, bounds);
-        this.schema = new SchemaRunner(server, ports, transaction, view, plans, bounds);
+        this.ranges = new RangeRunner(
+                server, controlPlane, transaction, variables, plans, bounds, authorizer);
+        this.fingerprints =
+                new FingerprintRunner(server, controlPlane, variables, past, bounds, authorizer);
+        this.schema = new SchemaRunner(server, ports, transaction, view, plans, bounds, authorizer);
     }
 
     Promise<StatementResult> run(

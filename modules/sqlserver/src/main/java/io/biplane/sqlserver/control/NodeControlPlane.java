@@ -17,9 +17,14 @@ import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
+import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
+import io.biplane.sqlserver.record.UserRecord;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -30,7 +35,7 @@ import java.util.function.Supplier;
 public final class NodeControlPlane
         implements ControlPlane, ControlStatement.Handler<Promise<ControlReply>> {
     private final ControlContext context;
-    private final Supplier<Promise<Boolean>> userCheck;
+    private final Supplier<Promise<Long>> userCheck;
     private final Function<ControlContext, RecoveryPort> recovery;
 
     /**
@@ -41,7 +46,7 @@ public final class NodeControlPlane
      */
     public NodeControlPlane(
             ControlContext context,
-            Supplier<Promise<Boolean>> userCheck,
+            Supplier<Promise<Long>> userCheck,
             Function<ControlContext, RecoveryPort> recovery) {
         this.recovery = recovery;
         this.userCheck = userCheck;
@@ -78,7 +83,7 @@ public final class NodeControlPlane
     @Override
     public Promise<RangePort> ranges(RangeStatement statement) {
         RangeRules.check(statement, context.server());
-        return checkAdmin(statement.tag()).map(allowed -> context.ranges());
+        return Promise.ready(context.ranges());
     }
 
     @Override
@@ -86,14 +91,14 @@ public final class NodeControlPlane
         Fingerprints.check(statement, context.server());
         return (statement instanceof FingerprintStatement.FromVirtualCluster
                         ? require(SystemPrivilege.MANAGEVIRTUALCLUSTER)
-                        : checkAdmin(statement.tag()))
+                        : Promise.ready(true))
                 .map(allowed -> new Fingerprints(context, recovery()));
     }
 
     @Override
     public Promise<ZonePort> zones(ZoneStatement statement) {
         ZoneRules.checkAccess(statement, context.server());
-        return checkAdmin(statement.tag()).map(allowed -> new ZoneStatements(context));
+        return Promise.ready(new ZoneStatements(context));
     }
 
     @Override
@@ -117,7 +122,7 @@ public final class NodeControlPlane
     }
 
     @Override
-    public Promise<Boolean> checkUser() {
+    public Promise<Long> checkUser() {
         return userCheck.get();
     }
 
@@ -143,8 +148,21 @@ public final class NodeControlPlane
     }
 
     @Override
-    public Promise<Boolean> checkAdmin(String tag) {
-        return SystemPrivileges.requireAdmin(context, tag);
+    public Promise<SortedMap<String, Principal>> users() {
+        return UserDirectory.refresh(context.server(), context.kv())
+                .map(NodeControlPlane::principals);
+    }
+
+    @Override
+    public Promise<SortedMap<String, Principal>> users(KvTransaction transaction) {
+        return UserDirectory.read(transaction, context.server().tenant())
+                .map(NodeControlPlane::principals);
+    }
+
+    private static SortedMap<String, Principal> principals(SortedMap<String, UserRecord> users) {
+        TreeMap<String, Principal> principals = new TreeMap<>();
+        users.forEach((name, user) -> principals.put(name, user.principal()));
+        return principals;
     }
 
     /**

@@ -3,11 +3,10 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.SystemGrantStatement;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.GrantChange;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.record.SystemTables;
@@ -65,16 +64,8 @@ final class SystemGrants {
         List<String> every = SystemPrivilege.namesIn(context.server().version());
         change.check("system", every);
         change.checkGrantor(context.user(), SystemPrivileges.held(users, context.user()));
-        for (String grantee : change.grantees()) {
-            checkExists(grantee);
-            if (grantee.equals(UserRecord.ROOT) || grantee.equals(UserRecord.ADMIN)) {
-                if (change.isGrant()) {
-                    continue;
-                }
-                throw new SqlException(
-                        SqlState.INVALID_GRANT_OPERATION,
-                        "user " + grantee + " must have exactly [ALL] privileges on system");
-            }
+        change.grantees().forEach(this::checkExists);
+        for (String grantee : change.changedGrantees("system")) {
             // Only public can be without a row.
             UserRow row = stored.rows().getOrDefault(grantee, new UserRow(UserRecord.NO_LOGIN, ""));
             transaction.put(
@@ -85,8 +76,7 @@ final class SystemGrants {
 
     private void checkExists(String grantee) {
         if (!grantee.equals(GrantChange.PUBLIC) && !users.containsKey(grantee)) {
-            throw new SqlException(
-                    SqlState.UNDEFINED_OBJECT, "role/user \"" + grantee + "\" does not exist");
+            throw Principal.unknown(grantee);
         }
     }
 
@@ -111,8 +101,6 @@ final class SystemGrants {
 
     private boolean inherits(String name, String grantee) {
         UserRecord user = users.get(name);
-        return grantee.equals(name)
-                || grantee.equals(GrantChange.PUBLIC)
-                || (user != null && user.roles().contains(grantee));
+        return (user == null ? Principal.PUBLIC : user.principal()).inherits(grantee);
     }
 }

@@ -4,6 +4,7 @@ import io.biplane.sql.ast.Restricted;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sqlserver.record.UserRecord;
@@ -67,9 +68,7 @@ public final class SystemPrivileges {
     public static Promise<Boolean> requireAdmin(ControlContext context, String tag) {
         return users(context).map(users -> {
             if (!isAdmin(users, context.user())) {
-                throw new SqlException(
-                        SqlState.INSUFFICIENT_PRIVILEGE,
-                        "only members of role admin may run " + tag);
+                throw Principal.onlyAdmins(tag);
             }
             return true;
         });

@@ -12,6 +12,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.cost.LoginCosts;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -57,13 +59,19 @@ final class UserStatements {
             return change(context, (rows, stored) -> alter(context, rows, stored, alter));
         } else if (statement instanceof UserStatement.DropUser drop) {
             // Servers learn from their next read that the user's sessions have to end.
-            return change(context, (rows, stored) -> drop(context, rows, stored.users(), drop))
+            return change(
+                            context,
+                            rows -> UserDependencies.check(
+                                    rows, context.server().tenant(), drop.names()),
+                            (rows, stored) -> drop(context, rows, stored, drop))
                     .flatMap(done ->
                             LeaseHolders.awaitAfter("the change", context).map(read -> done));
         } else if (statement instanceof UserStatement.ChangeMembers members) {
-            return change(
-                    context,
-                    (rows, stored) -> changeMembers(context, rows, stored.users(), members));
+            return change(context, (rows, stored) -> changeMembers(context, rows, stored, members))
+                    // Sessions cache their user's roles until their server's next read.
+                    .flatMap(done -> members.isGrant()
+                            ? Promise.ready(done)
+                            : LeaseHolders.awaitAfter("the change", context).map(read -> done));
         } else if (statement instanceof SystemGrantStatement grants) {
             return SystemGrants.run(context, grants);
         }
@@ -71,13 +79,21 @@ final class UserStatements {
     }
 
     private static Promise<ControlReply> change(ControlContext context, Change change) {
+        return change(context, rows -> Promise.ready(true), change);
+    }
+
+    /** @param check runs first, in the same transaction */
+    private static Promise<ControlReply> change(
+            ControlContext context, Function<KvTransaction, Promise<?>> check, Change change) {
         TenantId tenant = context.server().tenant();
         return Transactions.run(
                         context.kv(),
-                        transaction -> UserDirectory.stored(transaction, tenant).map(stored -> {
-                            change.apply(transaction, stored);
-                            return true;
-                        }))
+                        transaction -> check.apply(transaction)
+                                .flatMap(checked -> UserDirectory.stored(transaction, tenant))
+                                .map(stored -> {
+                                    change.apply(transaction, stored);
+                                    return true;
+                                }))
                 .flatMap(done -> UserDirectory.refresh(context.server(), context.kv())
                         .recover(error -> Promise.failed(SqlError.of(
                                 SqlState.STATEMENT_COMPLETION_UNKNOWN,
@@ -213,8 +229,11 @@ final class UserStatements {
     private static void drop(
             ControlContext context,
             KvTransaction rows,
-            TreeMap<String, UserRecord> users,
+            UserDirectory.Stored stored,
             UserStatement.DropUser drop) {
+        TreeMap<String, UserRecord> users = stored.users();
+        // Before the deletions, which must be the last writes to their rows.
+        revise(context, rows, stored, drop.names());
         TenantId tenant = context.server().tenant();
         for (Name name : drop.names()) {
             if (name.text().equals(UserRecord.ROOT) || name.text().equals(UserRecord.ADMIN)) {
@@ -236,11 +255,29 @@ final class UserStatements {
         }
     }
 
+    /** Marks the rows of those users and of their members, who may lose roles. Root needs none. */
+    private static void revise(
+            ControlContext context,
+            KvTransaction rows,
+            UserDirectory.Stored stored,
+            List<Name> names) {
+        stored.users().forEach((name, user) -> {
+            if (!Principal.isBuiltIn(name)
+                    && names.stream().anyMatch(lost -> user.principal().inherits(lost.text()))) {
+                put(context, rows, name, stored.rows().get(name).revised());
+            }
+        });
+    }
+
     private static void changeMembers(
             ControlContext context,
             KvTransaction rows,
-            TreeMap<String, UserRecord> users,
+            UserDirectory.Stored stored,
             UserStatement.ChangeMembers change) {
+        TreeMap<String, UserRecord> users = stored.users();
+        if (!change.isGrant()) {
+            revise(context, rows, stored, change.members());
+        }
         TenantId tenant = context.server().tenant();
         for (Name role : change.roles()) {
             find(users, role, false);

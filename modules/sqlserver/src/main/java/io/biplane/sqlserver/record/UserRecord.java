@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.record;
 
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.PrivilegeSet;
 
 import java.util.List;
@@ -65,6 +66,10 @@ public record UserRecord(
             return proof;
         }
         return proof.equals(NO_PASSWORD) ? NO_LOGIN : NO_LOGIN + " " + proof;
+    }
+
+    public Principal principal() {
+        return new Principal(name, isAdmin(), roles, revision);
     }
 
     public boolean isAdmin() {

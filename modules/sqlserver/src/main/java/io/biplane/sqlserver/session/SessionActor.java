@@ -87,7 +87,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     public record Client(
             String name,
             String user,
-            Function<KvPort, Promise<Boolean>> userCheck,
+            Function<KvPort, Promise<Long>> userCheck,
             ActorRef<SessionProtocol.Event> events,
             Consumer<ActorRef<SessionProtocol.Command>> connected) {}
 

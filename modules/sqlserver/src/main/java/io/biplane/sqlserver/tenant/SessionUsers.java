@@ -50,6 +50,9 @@ final class SessionUsers {
         /** Empty until the first read, if the login did not read the id. */
         private Optional<String> id;
 
+        /** The highest revision of the user's row that has been read. */
+        private long revision;
+
         Login(String user, Optional<String> id) {
             this.user = user;
             this.id = id;
@@ -57,24 +60,26 @@ final class SessionUsers {
 
         /** Whether the row is that of this session's user, and not of a later one of its name. */
         boolean isIn(KvResponse response) {
-            Optional<String> found = row(response).map(UserRow::id);
+            Optional<UserRow> row = row(response);
+            revision = Math.max(revision, row.map(UserRow::revision).orElse(0L));
+            Optional<String> found = row.map(UserRow::id);
             id = id.or(() -> found);
             return found.isPresent() && found.equals(id);
         }
 
-        Promise<Boolean> check(KvPort kv) {
+        Promise<Long> check(KvPort kv) {
             if (status == Status.DROPPED) {
                 return Promise.failed(dropped());
             }
             if (status == Status.CONFIRMED && leases.held().isPresent()) {
-                return Promise.ready(true);
+                return Promise.ready(revision);
             }
             return kv.send(List.of(read(user))).flatMap(reply -> {
                 if (!(reply instanceof BatchReply.Ok ok)) {
                     return Promise.failed(KvPort.errorOf(reply));
                 }
                 return isIn(ok.responses().get(0))
-                        ? Promise.ready(true)
+                        ? Promise.ready(revision)
                         : Promise.failed(dropped());
             });
         }
@@ -117,10 +122,13 @@ final class SessionUsers {
         this.leases = leases;
     }
 
-    /** Registers a session. Returns its check, which fails with 28000 once the user is dropped. */
-    Function<KvPort, Promise<Boolean>> opened(long session, String user, Optional<String> id) {
+    /**
+     * Registers a session. Returns its check, which gives the revision of the user's row, or fails
+     * with 28000 once the user is dropped.
+     */
+    Function<KvPort, Promise<Long>> opened(long session, String user, Optional<String> id) {
         if (user.equals(UserRecord.ROOT)) {
-            return kv -> Promise.ready(true);
+            return kv -> Promise.ready(0L);
         }
         Login login = new Login(user, id);
         logins.put(session, login);

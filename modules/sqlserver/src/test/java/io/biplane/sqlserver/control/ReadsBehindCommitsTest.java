@@ -56,7 +56,7 @@ class ReadsBehindCommitsTest {
                     new Server(HostServices.of(sim.addHost("n1", HostSpec.defaults())
                             .boot(services -> Behaviors.empty()))),
                     new Timers((id, delay) -> {})),
-            () -> Promise.ready(true),
+            () -> Promise.ready(0L),
             null);
 
     private final List<Key> stored = new ArrayList<>();

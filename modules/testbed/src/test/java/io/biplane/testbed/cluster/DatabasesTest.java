@@ -146,7 +146,8 @@ class DatabasesTest {
         assertThat(say(ada, "Query CREATE DATABASE mine"))
                 .anyMatch(line -> line.contains("C=42501"));
         assertThat(say(ada, "Query DROP DATABASE shop")).anyMatch(line -> line.contains("C=42501"));
-        assertThat(say(ada, "Query SHOW DATABASES")).contains("CommandComplete SHOW 4");
+        assertThat(say(ada, "Query SHOW DATABASES")).contains("CommandComplete SHOW 3");
+        seconds(changer, "GRANT INSERT ON shop.t TO ada");
         assertThat(say(ada, "Query INSERT INTO t VALUES (1, 'ada')"))
                 .contains("CommandComplete INSERT 0 1");
 

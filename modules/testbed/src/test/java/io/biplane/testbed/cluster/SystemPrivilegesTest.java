@@ -1,9 +1,10 @@
 package io.biplane.testbed.cluster;
 
+import static io.biplane.testbed.cluster.UserSessions.answer;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.ClusterVersion;
-import io.biplane.sql.session.StatementResult;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,39 +25,27 @@ class SystemPrivilegesTest {
             BACKUP               | BACKUP DATABASE shop INTO 's3://bucket/shop'
             BACKUP               | SHOW BACKUPS IN 's3://bucket/shop'
             RESTORE              | RESTORE DATABASE shop FROM LATEST IN 's3://bucket/shop' WITH new_db_name = 'copy'
+            CREATEDB             | CREATE DATABASE mine
             EXTERNALCONNECTION   | CREATE EXTERNAL CONNECTION store AS 's3://bucket/store'
             """;
 
-    private TestCluster test;
+    private UserSessions sessions;
     private TestClient root;
     private TestClient ada;
 
     private void up(ClusterVersion release) {
-        test = TestCluster.up(TestCluster.standard(release));
-        root = test.client("root");
-        root.connect("n1", "system");
-        root("CREATE USER ada PASSWORD 'secret'", "CREATE ROLE staff", "CREATE ROLE ops");
-        ada = test.client("ada");
-        ada.connect("n2", "system", "ada", "secret");
+        sessions = new UserSessions(UserSessions.config(release), "system");
+        root = sessions.root;
+        ada = sessions.ada;
     }
 
     @AfterEach
     void close() {
-        test.close();
+        sessions.close();
     }
 
     private void root(String... statements) {
-        for (String statement : statements) {
-            assertThat(root.execute(statement).error()).as(statement).isEmpty();
-        }
-    }
-
-    /** The rows, or the error. */
-    private static String answer(TestClient client, String sql) {
-        StatementResult result = client.execute(sql);
-        return result.error()
-                .map(error -> error.code() + " " + error.message())
-                .orElseGet(() -> result.rows().toString());
+        sessions.root(statements);
     }
 
     @Test
@@ -121,9 +110,8 @@ class SystemPrivilegesTest {
     @Test
     void when_aJobIsAnothers_then_itNeedsViewjobAndControljob() {
         up(TestCluster.V25_4);
-        root("CREATE USER bob PASSWORD 'secret'", "GRANT SYSTEM BACKUP TO bob");
-        TestClient bob = test.client("bob");
-        bob.connect("n3", "system", "bob", "secret");
+        TestClient bob = sessions.newUser("bob", "n3");
+        root("GRANT SYSTEM BACKUP TO bob");
         long ofBob = bob.execute("BACKUP INTO 's3://bucket/bob'").rows().get(0).longValue(0);
         long ofRoot =
                 root.execute("BACKUP INTO 's3://bucket/root'").rows().get(0).longValue(0);

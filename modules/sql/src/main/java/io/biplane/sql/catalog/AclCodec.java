@@ -1,0 +1,73 @@
+package io.biplane.sql.catalog;
+
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+import io.biplane.sql.privilege.Acl;
+import io.biplane.sql.privilege.DatabaseAccess;
+import io.biplane.sql.privilege.PrivilegeSet;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The part of a descriptor that holds owners and grants. */
+@NullMarked
+final class AclCodec {
+    private AclCodec() {}
+
+    static byte[] encode(Acl acl) {
+        ByteWriter out = new ByteWriter(64);
+        write(out, acl);
+        return out.toBytes();
+    }
+
+    static byte[] encode(String name, DatabaseAccess access) {
+        ByteWriter out = new ByteWriter(128).text(name);
+        write(out, access.database());
+        write(out, access.schema());
+        for (SortedMap<String, Acl> defaults :
+                List.of(access.defaults(), access.schemaDefaults())) {
+            out.varint(defaults.size());
+            defaults.values().forEach(acl -> write(out, acl));
+        }
+        return out.toBytes();
+    }
+
+    private static void write(ByteWriter out, Acl acl) {
+        out.text(acl.owner()).varint(acl.grants().size());
+        acl.grants().forEach((grantee, privileges) -> out.text(grantee).text(privileges.stored()));
+    }
+
+    static Acl acl(byte[] bytes) {
+        return acl(new ByteReader(bytes));
+    }
+
+    static DatabaseDescriptor database(long id, long version, byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        return new DatabaseDescriptor(
+                id,
+                in.text(),
+                version,
+                new DatabaseAccess(acl(in), acl(in), defaults(in), defaults(in)));
+    }
+
+    private static Acl acl(ByteReader in) {
+        String owner = in.text();
+        TreeMap<String, PrivilegeSet> grants = new TreeMap<>();
+        for (long left = in.varint(); left > 0; left--) {
+            grants.put(in.text(), PrivilegeSet.parse(in.text()));
+        }
+        return new Acl(owner, grants);
+    }
+
+    private static SortedMap<String, Acl> defaults(ByteReader in) {
+        TreeMap<String, Acl> defaults = new TreeMap<>();
+        for (long left = in.varint(); left > 0; left--) {
+            Acl acl = acl(in);
+            defaults.put(acl.owner(), acl);
+        }
+        return defaults;
+    }
+}

@@ -1,0 +1,94 @@
+package io.biplane.sql.catalog;
+
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.privilege.Acl;
+import io.biplane.sql.privilege.ObjectKind;
+import io.biplane.sql.privilege.ObjectPrivilege;
+import io.biplane.sql.privilege.Principal;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A database, its schema {@code public}, or one of its tables: an object with an owner and grants.
+ *
+ * @param table present for a table
+ */
+@NullMarked
+public record Securable(
+        ObjectKind kind, DatabaseDescriptor database, Optional<TableDescriptor> table) {
+    public static final String SCHEMA = "public";
+
+    public static Securable of(DatabaseDescriptor database) {
+        return new Securable(ObjectKind.DATABASE, database, Optional.empty());
+    }
+
+    public static Securable schemaOf(DatabaseDescriptor database) {
+        return new Securable(ObjectKind.SCHEMA, database, Optional.empty());
+    }
+
+    public static Securable of(DatabaseDescriptor database, TableDescriptor table) {
+        return new Securable(ObjectKind.TABLE, database, Optional.of(table));
+    }
+
+    /** A database, its schema, and its tables by name. */
+    public static List<Securable> within(DatabaseDescriptor database, CatalogSnapshot catalog) {
+        return Stream.concat(
+                        Stream.of(of(database), schemaOf(database)),
+                        catalog.tables(database.id()).stream().map(table -> of(database, table)))
+                .toList();
+    }
+
+    public Acl acl() {
+        return switch (kind) {
+            case DATABASE -> database.access().database();
+            case SCHEMA -> database.access().schema();
+            case TABLE -> table.orElseThrow().acl();
+        };
+    }
+
+    /** The parts of its full name. */
+    public List<String> path() {
+        return switch (kind) {
+            case DATABASE -> List.of(database.name());
+            case SCHEMA -> List.of(database.name(), SCHEMA);
+            case TABLE -> List.of(database.name(), SCHEMA, table.orElseThrow().name());
+        };
+    }
+
+    /** Its unqualified name. */
+    public String name() {
+        return path().get(path().size() - 1);
+    }
+
+    /** Whether SHOW statements list it for the user: with a privilege on it, or CONNECT. */
+    public boolean isVisibleTo(Principal user) {
+        return database.access().database().allows(user, ObjectPrivilege.CONNECT)
+                || !acl().heldBy(user).isEmpty();
+    }
+
+    /** Fails with 42501 unless the user has one of the privileges. */
+    public void require(Principal user, ObjectPrivilege... anyOf) {
+        if (Stream.of(anyOf).noneMatch(privilege -> acl().allows(user, privilege))) {
+            List<String> names = Stream.of(anyOf).map(ObjectPrivilege::name).toList();
+            throw refusal(user, "does not have " + String.join(" or ", names) + " privilege");
+        }
+    }
+
+    /** Fails with 42501 unless the user has some privilege. */
+    public void requireAny(Principal user) {
+        if (acl().heldBy(user).isEmpty()) {
+            throw refusal(user, "has no privileges");
+        }
+    }
+
+    private SqlException refusal(Principal user, String lack) {
+        return new SqlException(
+                SqlState.INSUFFICIENT_PRIVILEGE,
+                "user " + user.name() + " " + lack + " on " + kind.noun() + " " + name());
+    }
+}

@@ -1,0 +1,108 @@
+package io.biplane.sql.session;
+
+import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.StatementBounds;
+import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.variable.SessionVariables;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/**
+ * Applies {@link ObjectRules} to the statements of one session. It caches the roles of the
+ * session's user, so that a cached plan is authorized without a read.
+ *
+ * <p>A lost role raises the user's revision, which the session learns before its next statement. A
+ * gained role does not, so a refusal by cached roles is checked again with fresh ones.
+ */
+@NullMarked
+final class Authorizer {
+    private final ControlPlane controlPlane;
+    private final SessionVariables variables;
+    private final StatementBounds bounds;
+    private final String user;
+    private final boolean isRoot;
+
+    /** Empty until a statement needs it, and again after the user has lost a role. */
+    private Optional<Principal> cached = Optional.empty();
+
+    Authorizer(
+            String user,
+            ControlPlane controlPlane,
+            SessionVariables variables,
+            StatementBounds bounds) {
+        this.user = user;
+        this.isRoot = user.equals(Principal.ROOT.name());
+        this.controlPlane = controlPlane;
+        this.variables = variables;
+        this.bounds = bounds;
+    }
+
+    /** Root passes every check, and nothing is read for it. */
+    boolean isRoot() {
+        return isRoot;
+    }
+
+    /** Takes the user's revision, as the server knows it before a statement. */
+    void onRevision(long revision) {
+        if (cached.isPresent() && cached.get().revision() < revision) {
+            cached = Optional.empty();
+        }
+    }
+
+    /** Whether the cached roles suffice for a plan. */
+    boolean allowsAtOnce(List<TableUse> uses, CatalogSnapshot catalog) {
+        return cached.isPresent() && rules(cached.get(), catalog).allows(uses);
+    }
+
+    /** Applies {@code check}, which may throw 42501, with the user's roles as they are now. */
+    <T> Promise<T> check(CatalogSnapshot catalog, Function<ObjectRules, T> check) {
+        return isRoot
+                ? Promise.ready(catalog).map(all -> check.apply(rules(Principal.ROOT, all)))
+                : users().map(users -> check.apply(rules(own(users), catalog)));
+    }
+
+    /** Fails with 42501 unless the user may run the statement; otherwise returns the catalog. */
+    Promise<CatalogSnapshot> check(CatalogSnapshot catalog, RangeStatement statement) {
+        return isRoot
+                ? Promise.ready(catalog)
+                : check(catalog, rules -> {
+                    rules.check(statement);
+                    return catalog;
+                });
+    }
+
+    /** The same for a plan. */
+    Promise<CompiledPlan> check(CatalogSnapshot catalog, CompiledPlan plan) {
+        return allowsAtOnce(plan.uses(), catalog)
+                ? Promise.ready(plan)
+                : check(catalog, rules -> {
+                    rules.check(plan.uses());
+                    return plan;
+                });
+    }
+
+    /** Reads all users. */
+    Promise<SortedMap<String, Principal>> users() {
+        return bounds.cancellation()
+                .orCancelled(controlPlane.users())
+                .then(users -> cached = Optional.ofNullable(users.get(user)));
+    }
+
+    /** The session's user; fails with 42704 if it has been dropped. */
+    Principal own(Map<String, Principal> users) {
+        return Optional.ofNullable(users.get(user)).orElseThrow(() -> Principal.unknown(user));
+    }
+
+    ObjectRules rules(Principal principal, CatalogSnapshot catalog) {
+        return new ObjectRules(principal, catalog, variables.database());
+    }
+}
