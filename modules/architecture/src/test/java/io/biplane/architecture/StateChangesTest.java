@@ -81,6 +81,7 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("session.opened", "each client has one");
         WITHOUT_A_WORD.put("statistics.flushed", "each server that drains has one");
         WITHOUT_A_WORD.put("tenant.stopped", "drained comes after it");
+        WITHOUT_A_WORD.put("txn.staged", "each commit over ranges has one");
         WITHOUT_A_WORD.put("wall.refused", "each hostile client has one, or ends the run");
 
         SHARED.put("drain.phase", "a node's drain contains those of its SQL servers");

@@ -151,7 +151,7 @@ final class Requests {
             return addUnlisted(mark, request);
         }
         return switch (stage) {
-            case WAIT_FOR_LEASE, EVALUATE, READ, REFUSED, ANSWERED ->
+            case WAIT_FOR_LEASE, WAIT_FOR_LOCK, EVALUATE, READ, REFUSED, ANSWERED ->
                 part(request, (RangeId) mark.about(), mark);
             case WAIT_FOR_LATCH, LATCH_FREED ->
                 part(request, ((Behind) mark.about()).range(), mark);

@@ -73,8 +73,8 @@ public sealed interface BatchReply {
      */
     record ClockUntrusted(String message) implements BatchReply {}
 
-    /** Keys in more than one range in a batch that writes: not supported yet. */
-    record CrossRange(String message) implements BatchReply {}
+    /** The transaction was aborted and must be run again. The reason is the modelled system's. */
+    record TxnAborted(String reason) implements BatchReply {}
 
     /** An admin request cannot be carried out as asked; nothing was changed. */
     record Rejected(String message) implements BatchReply {}

@@ -1,13 +1,15 @@
 package io.biplane.kv.api;
 
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Operations that are evaluated together; atomic and serializable when all their keys lie in one
- * range.
+ * Operations that take effect together, atomically and serializably. A batch that writes and spans
+ * ranges may hold only refreshes and writes.
  *
  * @param tenant on whose behalf; all keys must lie in its span
  * @param txn identifies the batch: a repeated write batch of the same id takes effect once
@@ -22,6 +24,7 @@ import java.util.List;
  *     {@code EndTxnRequest.Deadline}
  * @param epoch the fencing token of a virtual cluster's write, or of a request that rewrites its
  *     history; see {@link KvRequest.Fence}
+ * @param meta the transaction, if it holds locks or intents. The batch does not wait for those
  */
 public record BatchRequest(
         TenantId tenant,
@@ -30,7 +33,8 @@ public record BatchRequest(
         Timestamp uncertainTo,
         List<KvRequest> requests,
         Timestamp deadline,
-        long epoch) {
+        long epoch,
+        Optional<TxnMeta> meta) {
     public BatchRequest {
         requests = List.copyOf(requests);
         if (requests.isEmpty()) {
@@ -40,6 +44,18 @@ public record BatchRequest(
             throw new IllegalArgumentException(
                     "a paged request, or one about a range, must be alone in its batch");
         }
+    }
+
+    /** A batch of a transaction that holds nothing. */
+    public BatchRequest(
+            TenantId tenant,
+            TxnId txn,
+            Timestamp readAt,
+            Timestamp uncertainTo,
+            List<KvRequest> requests,
+            Timestamp deadline,
+            long epoch) {
+        this(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, Optional.empty());
     }
 
     /** A batch of the first epoch. */
@@ -64,7 +80,25 @@ public record BatchRequest(
     }
 
     public BatchRequest withEpoch(long token) {
-        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, token);
+        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, token, meta);
+    }
+
+    public BatchRequest withMeta(TxnMeta holder) {
+        return new BatchRequest(
+                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, Optional.of(holder));
+    }
+
+    /** Whether it is one range's part of a commit over ranges, staged at {@link #readAt}. */
+    public boolean laysIntents() {
+        return meta.isPresent() && !readAt.isZero() && writes();
+    }
+
+    /** The keys whose values it writes, in order. */
+    public List<Key> writtenKeys() {
+        return requests.stream()
+                .filter(KvRequest::writesRow)
+                .map(request -> request.span().start())
+                .toList();
     }
 
     /** Whether it belongs to a transaction that reads at a fixed time of the past. */

@@ -165,6 +165,77 @@ public sealed interface KvRequest {
         public static final String REFUSAL = "the range is fenced at epoch ";
     }
 
+    /** Concerns a transaction's record or intents. It may be repeated safely. */
+    sealed interface OfTxn extends KvRequest {}
+
+    /**
+     * Goes to the range of the transaction's anchor, and is answered by {@link KvResponse.TxnState}
+     * with the record as it is afterwards.
+     */
+    sealed interface OfRecord extends OfTxn {
+        TxnMeta txn();
+    }
+
+    /** Keeps a transaction from expiring. */
+    record Heartbeat(TxnMeta txn) implements OfRecord {}
+
+    /**
+     * Stages a transaction at the time of its batch, which {@linkplain BatchRequest#laysIntents
+     * lays intents} and begins with this request.
+     *
+     * @param writes all keys that the transaction writes, in any range; at least one
+     */
+    record Stage(TxnMeta txn, List<Key> writes) implements OfRecord {
+        public Stage {
+            writes = List.copyOf(writes);
+            if (writes.isEmpty()) {
+                throw new IllegalArgumentException("a staged transaction needs a write");
+            }
+        }
+    }
+
+    /**
+     * Ends a transaction for its coordinator, unless it has ended.
+     *
+     * @param commitAt the staged time, at which all intents have been laid; zero to abort
+     */
+    record End(TxnMeta txn, Timestamp commitAt) implements OfRecord {}
+
+    /** Aborts a pending transaction that has expired, or any pending one if {@code force}. */
+    record Push(TxnMeta txn, boolean force) implements OfRecord {}
+
+    /** Ends a transaction that is still staged at that time, after its intents were queried. */
+    record Recover(TxnMeta txn, Timestamp stagedAt, boolean isCommitted) implements OfRecord {}
+
+    /** Notes that all intents of a committed transaction are resolved, so its record may go. */
+    record Forget(TxnMeta txn) implements OfRecord {}
+
+    /**
+     * Asks whether a transaction has an intent at exactly that time. If it has none, it never will.
+     * Answered by {@link KvResponse.IntentState}.
+     */
+    record QueryIntent(Key key, TxnId txn, Timestamp at) implements OfTxn {}
+
+    /**
+     * Removes a finished transaction's intents in a span. Answered by {@link KvResponse.Done}.
+     *
+     * @param commitAt the intents of this time become versions; zero if it was aborted
+     */
+    record Resolve(Span span, TxnId txn, Timestamp commitAt) implements OfTxn {}
+
+    /** Whether it writes the value of one key. */
+    default boolean writesRow() {
+        return this instanceof Put
+                || this instanceof PutIfAbsent
+                || this instanceof ConditionalPut
+                || this instanceof Delete;
+    }
+
+    /** Whether a commit over several ranges may contain it. */
+    default boolean isPartOfCommit() {
+        return writesRow() || this instanceof Refresh;
+    }
+
     /** Whether it changes what a read of the past returns. */
     default boolean rewritesHistory() {
         return this instanceof Revert || this instanceof Ingest ingest && ingest.keepsTimestamps();

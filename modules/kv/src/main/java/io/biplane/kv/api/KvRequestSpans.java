@@ -16,6 +16,9 @@ final class KvRequestSpans {
         if (request instanceof KvRequest.Refresh refresh) {
             return refresh.span();
         }
+        if (request instanceof KvRequest.Resolve resolve) {
+            return resolve.span();
+        }
         if (request instanceof KvRequest.Export export) {
             return export.span();
         }
@@ -55,6 +58,12 @@ final class KvRequestSpans {
         }
         if (request instanceof KvRequest.ConditionalPut put) {
             return put.key();
+        }
+        if (request instanceof KvRequest.OfRecord ofRecord) {
+            return ofRecord.txn().anchor();
+        }
+        if (request instanceof KvRequest.QueryIntent query) {
+            return query.key();
         }
         if (request instanceof KvRequest.RangeStats stats) {
             return stats.key();

@@ -88,6 +88,12 @@ public sealed interface KvResponse {
         }
     }
 
+    /** Answer to a request about a transaction's record. */
+    record TxnState(TxnRecord record) implements KvResponse {}
+
+    /** Answer to the query for an intent. */
+    record IntentState(boolean isFound) implements KvResponse {}
+
     /** One live key. */
     record Row(Key key, byte[] value) {}
 

@@ -12,6 +12,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnId;
+import io.biplane.kv.api.TxnMeta;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class BatchCodec {
     private static final int HAS_DEADLINE = 1;
 
     private static final int HAS_EPOCH = 2;
+    private static final int HAS_META = 4;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -60,13 +62,16 @@ public final class BatchCodec {
             out.endSection(start);
         }
         boolean hasDeadline = !batch.deadline().equals(Timestamp.MAX);
-        out.u8((hasDeadline ? HAS_DEADLINE : 0) | (batch.epoch() > 0 ? HAS_EPOCH : 0));
+        out.u8((hasDeadline ? HAS_DEADLINE : 0)
+                | (batch.epoch() > 0 ? HAS_EPOCH : 0)
+                | (batch.meta().isPresent() ? HAS_META : 0));
         if (hasDeadline) {
             out.timestamp(batch.deadline());
         }
         if (batch.epoch() > 0) {
             out.varint(batch.epoch());
         }
+        batch.meta().ifPresent(meta -> TxnCodec.write(out, meta));
     }
 
     private static void write(ByteWriter out, KvRequest request) {
@@ -124,6 +129,8 @@ public final class BatchCodec {
         } else if (request instanceof KvRequest.Fence fence) {
             write(out.u8(FENCE), fence.span());
             out.varint(fence.epoch());
+        } else if (request instanceof KvRequest.OfTxn ofTxn) {
+            TxnCodec.write(out, ofTxn);
         } else {
             throw InvariantViolation.noCase(request);
         }
@@ -137,7 +144,7 @@ public final class BatchCodec {
         return new TxnId(in.varint32(), in.signedVarint(), in.varint());
     }
 
-    private static void write(ByteWriter out, Span span) {
+    static void write(ByteWriter out, Span span) {
         out.varKey(span.start()).varKey(span.end());
     }
 
@@ -155,12 +162,14 @@ public final class BatchCodec {
             in.endSection(outer);
         }
         int flags = in.u8();
-        if (flags > (HAS_DEADLINE | HAS_EPOCH)) {
+        if (flags > (HAS_DEADLINE | HAS_EPOCH | HAS_META)) {
             throw new CorruptDataException(Reason.MALFORMED, "unknown batch flags " + flags);
         }
         Timestamp deadline = (flags & HAS_DEADLINE) != 0 ? in.timestamp() : Timestamp.MAX;
         long epoch = (flags & HAS_EPOCH) != 0 ? in.varint() : 0;
-        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, epoch);
+        Optional<TxnMeta> meta =
+                (flags & HAS_META) != 0 ? Optional.of(TxnCodec.readMeta(in)) : Optional.empty();
+        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta);
     }
 
     private static KvRequest readRequest(ByteReader in) {
@@ -194,12 +203,11 @@ public final class BatchCodec {
             case CLEAR -> new KvRequest.Clear(readSpan(in), in.timestamp(), in.bool());
             case REVERT -> new KvRequest.Revert(readSpan(in), in.timestamp(), in.timestamp());
             case FENCE -> new KvRequest.Fence(readSpan(in), in.varint());
-            default ->
-                throw new CorruptDataException(Reason.MALFORMED, "no request of kind " + kind);
+            default -> TxnCodec.readRequest(kind, in);
         };
     }
 
-    private static Span readSpan(ByteReader in) {
+    static Span readSpan(ByteReader in) {
         return new Span(in.varKey(), in.varKey());
     }
 }

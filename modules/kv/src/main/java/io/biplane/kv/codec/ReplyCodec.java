@@ -27,11 +27,11 @@ public final class ReplyCodec {
     private static final int UNAUTHORIZED = 7;
     private static final int UNAVAILABLE = 8;
     private static final int CLOCK_UNTRUSTED = 9;
-    private static final int CROSS_RANGE = 10;
     private static final int AMBIGUOUS = 11;
     private static final int DEADLINE_EXCEEDED = 12;
     private static final int BEFORE_GC_THRESHOLD = 13;
     private static final int REJECTED = 14;
+    private static final int TXN_ABORTED = 15;
 
     private static final int VALUE = 1;
     private static final int ROWS = 2;
@@ -40,6 +40,8 @@ public final class ReplyCodec {
     private static final int VERSIONS = 5;
     private static final int PROGRESS = 6;
     private static final int FEED_PAGE = 30;
+    private static final int TXN_STATE = 40;
+    private static final int INTENT_STATE = 41;
 
     /** Length and kind of a response. */
     private static final int RESPONSE_BYTES_MIN = 2;
@@ -86,8 +88,8 @@ public final class ReplyCodec {
             out.u8(UNAVAILABLE).text(refusal.reason());
         } else if (reply instanceof BatchReply.ClockUntrusted refusal) {
             out.u8(CLOCK_UNTRUSTED).text(refusal.message());
-        } else if (reply instanceof BatchReply.CrossRange refusal) {
-            out.u8(CROSS_RANGE).text(refusal.message());
+        } else if (reply instanceof BatchReply.TxnAborted aborted) {
+            out.u8(TXN_ABORTED).text(aborted.reason());
         } else if (reply instanceof BatchReply.Rejected refusal) {
             out.u8(REJECTED).text(refusal.message());
         } else if (reply instanceof BatchReply.Ambiguous doubt) {
@@ -117,6 +119,10 @@ public final class ReplyCodec {
             out.varint(page.keysRead());
         } else if (response instanceof KvResponse.Progress progress) {
             writeResume(out.u8(PROGRESS), progress.resume());
+        } else if (response instanceof KvResponse.TxnState state) {
+            TxnCodec.write(out.u8(TXN_STATE), state.record());
+        } else if (response instanceof KvResponse.IntentState state) {
+            out.u8(INTENT_STATE).bool(state.isFound());
         } else if (response instanceof KvResponse.Done) {
             out.u8(DONE);
         } else if (response instanceof KvResponse.RangeInfo info) {
@@ -169,7 +175,7 @@ public final class ReplyCodec {
             case UNAUTHORIZED -> new BatchReply.Unauthorized(in.text());
             case UNAVAILABLE -> new BatchReply.Unavailable(in.text());
             case CLOCK_UNTRUSTED -> new BatchReply.ClockUntrusted(in.text());
-            case CROSS_RANGE -> new BatchReply.CrossRange(in.text());
+            case TXN_ABORTED -> new BatchReply.TxnAborted(in.text());
             case REJECTED -> new BatchReply.Rejected(in.text());
             case AMBIGUOUS -> new BatchReply.Ambiguous(in.text());
             default -> throw new CorruptDataException(Reason.MALFORMED, "no reply of kind " + kind);
@@ -213,6 +219,8 @@ public final class ReplyCodec {
                         BatchCodec.readId(in),
                         in.varint32());
             case PROGRESS -> new KvResponse.Progress(readResume(in));
+            case TXN_STATE -> new KvResponse.TxnState(TxnCodec.readRecord(in));
+            case INTENT_STATE -> new KvResponse.IntentState(in.bool());
             case DONE -> KvResponse.Done.INSTANCE;
             case RANGE_INFO ->
                 new KvResponse.RangeInfo(

@@ -19,16 +19,21 @@ import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.TxnId;
+import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.change.Asked;
 import io.biplane.kv.change.KvStage;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.server.KvServerProtocol;
+import io.biplane.kv.txn.Coordinator;
+import io.biplane.kv.txn.Pusher;
+import io.biplane.kv.txn.Routed;
 import io.biplane.settings.registry.LiveSettings;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A client of the key-value layer: takes batches, finds the replicas that may serve them, answers
@@ -58,6 +63,18 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
      */
     @TraceName("kv-client.stop-repeating")
     public record StopRepeating(TxnId batch) implements Command {}
+
+    /** Ends a transaction that will not commit writes: stops its heartbeats, frees its locks. */
+    @TraceName("kv-client.rollback")
+    public record Rollback(TxnId txn) implements Command {}
+
+    /** A transaction is in the way of a request; see {@link Pusher#push}. There is no answer. */
+    @TraceName("kv-client.push")
+    public record Push(TxnMeta holder, boolean force, List<Span> met) implements Command {
+        public Push {
+            met = List.copyOf(met);
+        }
+    }
 
     /**
      * Asks who serves spans, for whoever wants to work near the rows.
@@ -102,7 +119,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         INSTANCE
     }
 
-    private record Caller(long requestId, TxnId batch, ActorRef<BatchAnswer> replyTo) {}
+    private record Caller(TxnId batch, Consumer<Routed> then) {}
 
     /** A question under way, for whoever follows single requests. */
     private record Question(TxnId batch, Asked asked) {}
@@ -114,6 +131,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private final TimerScheduler<Command> timers;
     private final ActorRef<BatchAnswer> answers;
     private final RouterCore core;
+    private final Coordinator coordinator;
+    private final Pusher pusher;
     private final TreeMap<Long, Caller> callers = new TreeMap<>();
     private final TreeMap<Long, Locate> questions = new TreeMap<>();
     /** By attempt; empty while nobody follows requests. */
@@ -129,6 +148,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
             KvClientSetup setup,
             ActorRef<KvServerProtocol.Route> kvServer,
             RouterCore core,
+            HybridClock clock,
             HostServices services) {
         super(context);
         this.timers = timers;
@@ -136,6 +156,9 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         this.kvServer = kvServer;
         this.core = core;
         this.services = services;
+        this.coordinator = new Coordinator(
+                this::route, setup.tenant(), setup.self(), clock, services::monotonicNanos);
+        this.pusher = new Pusher(this::route, setup.tenant(), setup.self());
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
         services.transport()
                 .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
@@ -155,7 +178,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                     clock,
                     services.random("kv.client." + setup.name()),
                     node -> setup.nodes().isConnected(node, services.transport()));
-            return new KvClient(context, timers, setup, kvServer, core, services);
+            return new KvClient(context, timers, setup, kvServer, core, clock, services);
         }));
     }
 
@@ -173,6 +196,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                 .onMessage(Send.class, this::onSend)
                 .onMessage(Locate.class, this::onLocate)
                 .onMessage(StopRepeating.class, this::onStopRepeating)
+                .onMessage(Rollback.class, this::onRollback)
+                .onMessage(Push.class, this::onPush)
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(PeerGone.class, this::onPeerGone)
                 .onMessage(NodesLeft.class, left -> onNodesLeft())
@@ -189,14 +214,34 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                     .tell(BatchAnswer.of(send.requestId(), new BatchReply.Unauthorized(text)));
             return this;
         }
+        TxnId batch = send.batch().txn();
+        services.reached(KvStage.ROUTE, batch, "");
+        coordinator.onSend(send.batch(), reply -> {
+            asked.values().removeIf(question -> question.batch().equals(batch));
+            services.reached(KvStage.FINISHED, batch, "");
+            send.replyTo().tell(BatchAnswer.of(send.requestId(), reply));
+        });
+        return carryOut();
+    }
+
+    private void route(BatchRequest batch, Consumer<Routed> then) {
         long sendId = nextSendId++;
-        callers.put(sendId, new Caller(send.requestId(), send.batch().txn(), send.replyTo()));
-        services.reached(KvStage.ROUTE, send.batch().txn(), "");
-        core.onSend(sendId, send.batch(), services.monotonicNanos());
+        callers.put(sendId, new Caller(batch.txn(), then));
+        core.onSend(sendId, batch, services.monotonicNanos());
+    }
+
+    private Behavior<Command> onRollback(Rollback rollback) {
+        coordinator.rollback(rollback.txn());
+        return carryOut();
+    }
+
+    private Behavior<Command> onPush(Push push) {
+        pusher.push(push.holder(), push.force(), push.met());
         return carryOut();
     }
 
     private Behavior<Command> onStopRepeating(StopRepeating stop) {
+        coordinator.stopRepeating(stop.batch());
         callers.forEach((sendId, caller) -> {
             if (caller.batch().equals(stop.batch())) {
                 core.stopRepeating(sendId);
@@ -256,11 +301,21 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private Behavior<Command> onTick() {
         timerAtNanos = Long.MAX_VALUE;
         core.onTimer(services.monotonicNanos());
+        coordinator.onTimer();
         return carryOut();
     }
 
+    /** A loop, because the end of one batch may start others. */
     private Behavior<Command> carryOut() {
-        for (RouterOutput output : core.drain()) {
+        for (List<RouterOutput> due = core.drain(); !due.isEmpty(); due = core.drain()) {
+            carryOut(due);
+        }
+        setTimer();
+        return this;
+    }
+
+    private void carryOut(List<RouterOutput> outputs) {
+        for (RouterOutput output : outputs) {
             if (output instanceof RouterOutput.Route route) {
                 if (services.isTracing()) {
                     Question question = new Question(
@@ -276,10 +331,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                         answers,
                         route.mayProxy()));
             } else if (output instanceof RouterOutput.Finish finish) {
-                Caller caller = callers.remove(finish.sendId());
-                asked.values().removeIf(question -> question.batch().equals(caller.batch()));
-                services.reached(KvStage.FINISHED, caller.batch(), "");
-                caller.replyTo().tell(BatchAnswer.of(caller.requestId(), finish.reply()));
+                callers.remove(finish.sendId()).then().accept(finish.result());
             } else if (output instanceof RouterOutput.Located located) {
                 Locate question = questions.remove(located.sendId());
                 question.replyTo().tell(new Located(question.requestId(), located.places()));
@@ -287,13 +339,11 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                 services.emit(emit.change());
             }
         }
-        setTimer();
-        return this;
     }
 
     /** One timer for the earliest deadline; one that is set too early just fires for nothing. */
     private void setTimer() {
-        long deadlineNanos = core.nextDeadlineNanos();
+        long deadlineNanos = Math.min(core.nextDeadlineNanos(), coordinator.nextDeadlineNanos());
         if (deadlineNanos < timerAtNanos) {
             timerAtNanos = deadlineNanos;
             long delayNanos = Math.max(0, deadlineNanos - services.monotonicNanos());

@@ -131,7 +131,8 @@ final class ReadSplit {
                         requests,
                         Timestamp.MAX,
                         // Of all reads, only a follower's depends on the epoch.
-                        batch.isHistorical() ? batch.epoch() : 0));
+                        batch.isHistorical() ? batch.epoch() : 0,
+                        batch.meta()));
     }
 
     private static KvRequest piece(Item item, Span range) {
@@ -207,6 +208,13 @@ final class ReadSplit {
     /** This batch from the beginning at a later time. */
     ReadSplit again(Timestamp at) {
         return new ReadSplit(new BatchRequest(
-                batch.tenant(), batch.txn(), at, batch.uncertainTo().max(at), batch.requests()));
+                batch.tenant(),
+                batch.txn(),
+                at,
+                batch.uncertainTo().max(at),
+                batch.requests(),
+                Timestamp.MAX,
+                0,
+                batch.meta()));
     }
 }

@@ -20,6 +20,7 @@ import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kv.keys.SpanConfigKeys;
+import io.biplane.kv.txn.Routed;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
@@ -195,10 +196,19 @@ final class RouterCore {
                     send.id, send.batch, PartialBatch.Purpose.Whole.INSTANCE, range, send.doubt);
             partials.start(partial, nowNanos);
         } else if (send.batch.writes()) {
-            fail(send, new BatchReply.CrossRange("a batch that writes must lie in one range"));
+            divide(send, nowNanos);
         } else {
             send.split = Optional.of(new ReadSplit(timed(send.batch)));
             advanceSplit(send, nowNanos);
+        }
+    }
+
+    private void divide(Send send, long nowNanos) {
+        WriteSplit split = new WriteSplit(send.batch, cache);
+        if (split.unknown().isPresent()) {
+            lookup(send.id, split.unknown().get(), nowNanos);
+        } else {
+            end(send, new Routed.Divided(split.groups(), send.doubt != PartialBatch.Doubt.NONE));
         }
     }
 
@@ -224,7 +234,10 @@ final class RouterCore {
                 batch.txn(),
                 now,
                 now.plusNanos(setup.config().maxOffsetNanos()),
-                batch.requests());
+                batch.requests(),
+                Timestamp.MAX,
+                0,
+                batch.meta());
     }
 
     private void advanceSplit(Send send, long nowNanos) {
@@ -335,6 +348,7 @@ final class RouterCore {
         if (partial.purpose instanceof PartialBatch.Purpose.Piece piece) {
             onPiece(send, piece.part(), reply, nowNanos);
         } else {
+            send.doubt = partial.doubt();
             finish(send, reply);
         }
     }
@@ -429,9 +443,13 @@ final class RouterCore {
     }
 
     private void finish(Send send, BatchReply reply) {
+        end(send, new Routed.Replied(reply, send.doubt != PartialBatch.Doubt.NONE));
+    }
+
+    private void end(Send send, Routed result) {
         if (sends.remove(send.id) != null) {
             partials.cancel(send.id);
-            outputs.add(new RouterOutput.Finish(send.id, reply));
+            outputs.add(new RouterOutput.Finish(send.id, result));
         }
     }
 

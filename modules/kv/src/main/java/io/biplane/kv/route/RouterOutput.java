@@ -3,8 +3,8 @@ package io.biplane.kv.route;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.StateChange;
-import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.txn.Routed;
 
 import java.util.List;
 
@@ -19,7 +19,7 @@ sealed interface RouterOutput {
             implements RouterOutput {}
 
     /** Tell the caller of {@code sendId} how its batch ended. */
-    record Finish(long sendId, BatchReply reply) implements RouterOutput {}
+    record Finish(long sendId, Routed result) implements RouterOutput {}
 
     /** Tell the caller of {@code sendId} where its spans are. */
     record Located(long sendId, List<KvClient.Place> places) implements RouterOutput {}

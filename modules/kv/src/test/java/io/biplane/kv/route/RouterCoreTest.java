@@ -352,11 +352,12 @@ class RouterCoreTest {
     }
 
     @Test
-    void a_write_over_two_ranges_is_refused_and_a_read_is_split_and_joined() {
+    void a_write_over_two_ranges_is_divided_and_a_read_is_split_and_joined() {
         router.learn(TABLE);
         router.learn(RangeCacheTest.range(8, 10, 20, 1, 1, 2, 3));
-        router.send(1, PUT, new KvRequest.Put(RangeCacheTest.key(12), new byte[] {1}));
-        assertThat(router.finished(1)).isInstanceOf(BatchReply.CrossRange.class);
+        KvRequest other = new KvRequest.Put(RangeCacheTest.key(12), new byte[] {1});
+        router.send(1, PUT, other);
+        assertThat(router.groups(1)).containsExactly(List.of(PUT), List.of(other));
 
         Span both = new Span(RangeCacheTest.key(5), RangeCacheTest.key(15));
         router.send(2, GET, new KvRequest.Scan(both, 3, false));

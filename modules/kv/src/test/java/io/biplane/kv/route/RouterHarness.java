@@ -27,6 +27,7 @@ import io.biplane.kv.codec.RangeCodec;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.MetaKeys;
+import io.biplane.kv.txn.Routed;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
@@ -53,6 +54,7 @@ final class RouterHarness {
     private final RouterCore core;
     private final List<RouterOutput.Route> routes = new ArrayList<>();
     private final TreeMap<Long, BatchReply> finished = new TreeMap<>();
+    private final TreeMap<Long, Routed.Divided> divided = new TreeMap<>();
     private final TreeMap<Long, List<KvClient.Place>> located = new TreeMap<>();
     private final List<String> changes = new ArrayList<>();
     private final List<NodeId> cutOff = new ArrayList<>();
@@ -188,7 +190,11 @@ final class RouterHarness {
                 routes.add(route);
             } else if (output instanceof RouterOutput.Finish finish) {
                 assertThat(finished).doesNotContainKey(finish.sendId());
-                finished.put(finish.sendId(), finish.reply());
+                if (finish.result() instanceof Routed.Replied replied) {
+                    finished.put(finish.sendId(), replied.reply());
+                } else {
+                    divided.put(finish.sendId(), (Routed.Divided) finish.result());
+                }
             } else if (output instanceof RouterOutput.Located places) {
                 assertThat(located).doesNotContainKey(places.sendId());
                 located.put(places.sendId(), places.places());
@@ -244,6 +250,10 @@ final class RouterHarness {
                 answerLookup(route, core.cache().entries().get(1).descriptor());
             }
         }
+    }
+
+    List<List<KvRequest>> groups(long sendId) {
+        return divided.get(sendId).groups();
     }
 
     boolean isFinished(long sendId) {

@@ -8,7 +8,9 @@ import io.biplane.kvserver.command.AppliedState;
 import io.biplane.kvserver.command.RangeRecords;
 import io.biplane.kvserver.command.Trigger;
 import io.biplane.kvserver.evaluate.Fences;
+import io.biplane.kvserver.evaluate.Intents;
 import io.biplane.kvserver.evaluate.ReplayRecords;
+import io.biplane.kvserver.evaluate.TxnRecords;
 import io.biplane.kvserver.member.Members;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.WriteBatch;
@@ -40,7 +42,10 @@ final class RightHalf {
             int format,
             WriteBatch.Builder batch) {
         RangeDescriptor right = split.right();
-        if (!isStillMember(engine, self, right)) {
+        boolean isMember = isStillMember(engine, self, right);
+        new Intents(engine, split.left().id()).split(right, isMember, batch);
+        new TxnRecords(engine, split.left().id()).split(right, isMember, batch);
+        if (!isMember) {
             batch.clear(right.span());
             return;
         }

@@ -6,6 +6,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kv.api.LeaseKind;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kv.api.TxnId;
 import io.biplane.settings.kv.ClockText;
 
 import java.lang.reflect.Field;
@@ -217,6 +218,48 @@ public sealed interface KvServerChange extends StateChange {
         @Override
         public List<Field> fields() {
             return Field.listOf("range", range, "threshold", threshold);
+        }
+    }
+
+    /**
+     * A commit over ranges has staged its record. It is committed once all its intents are laid.
+     */
+    record TxnStaged(TxnId txn, RangeId range) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "txn.staged";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("txn", txn, "range", range, "gateway", "n" + txn.coordinator());
+        }
+    }
+
+    /** A push has aborted a transaction that had expired, or that lost a conflict. */
+    record TxnPushed(TxnId txn, RangeId range) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "txn.pushed";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("txn", txn, "range", range);
+        }
+    }
+
+    /** Somebody other than its coordinator has ended a staging transaction. */
+    record TxnRecovered(TxnId txn, RangeId range, boolean isCommitted) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "txn.recovered";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf(
+                    "txn", txn, "range", range, "outcome", isCommitted ? "committed" : "aborted");
         }
     }
 

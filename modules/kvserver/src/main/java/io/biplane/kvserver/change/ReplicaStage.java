@@ -13,6 +13,8 @@ public enum ReplicaStage implements Stage {
     WAIT_FOR_LATCH,
     /** The last of those has let go: {@link Behind} that one it was. */
     LATCH_FREED,
+    /** Waits for an intent or a lock of another transaction; about the range. */
+    WAIT_FOR_LOCK,
     /** Is evaluated; about the range. */
     EVALUATE,
     /** Was evaluated, and waits for the disk to read what was not in memory; about the range. */

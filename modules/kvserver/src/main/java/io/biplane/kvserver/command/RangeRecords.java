@@ -58,6 +58,16 @@ public final class RangeRecords {
         return key(range, 'g');
     }
 
+    /** The prefix of the range's intents; the key of the row follows. */
+    public static Key intents(RangeId range) {
+        return key(range, 'i');
+    }
+
+    /** The prefix of the range's transaction records. */
+    public static Key transactions(RangeId range) {
+        return key(range, 't');
+    }
+
     /** Holds the lease; absent until there is one. */
     public static Key lease(RangeId range) {
         return key(range, 'l');

@@ -1,6 +1,7 @@
 package io.biplane.kvserver.evaluate;
 
 import io.biplane.base.id.RangeId;
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
@@ -8,9 +9,13 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.TxnRecord;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.WriteBatch;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,6 +29,9 @@ public final class BatchEvaluator {
     private final Engine engine;
     private final ReplayRecords records;
     private final Fences fences;
+    private final Intents intents;
+    private final TxnRecords transactions;
+    private final TxnCommands commands;
     private final TimestampCache cache;
     private final GarbageCollection garbage;
     private final Function<Timestamp, Optional<BatchReply>> refusal;
@@ -51,6 +59,9 @@ public final class BatchEvaluator {
         this.records = new ReplayRecords(engine, range, keepNanos);
         this.fences = new Fences(engine, range);
         this.cache = new TimestampCache(Timestamp.ZERO);
+        this.intents = new Intents(engine, range);
+        this.transactions = new TxnRecords(engine, range);
+        this.commands = new TxnCommands(intents, transactions, cache, refusal);
     }
 
     /**
@@ -78,6 +89,22 @@ public final class BatchEvaluator {
         return fences.hasReached(batch);
     }
 
+    /** Whether an intent at or below the batch's read time lies in one of its spans. */
+    public boolean meetsIntent(BatchRequest batch) {
+        List<Intent> met = new ArrayList<>();
+        for (KvRequest request : batch.requests()) {
+            intents.addConflicts(batch, request.span(), batch.readAt(), met);
+        }
+        return !met.isEmpty();
+    }
+
+    /** A batch queues for its latches. An export keeps none, so later intents must lie above it. */
+    public void onQueued(BatchRequest batch) {
+        if (batch.requests().get(0) instanceof KvRequest.Export export) {
+            cache.add(export.span(), batch.readAt());
+        }
+    }
+
     /** No read was served above this; a cooperative transfer's start must not lie below it. */
     public Timestamp readSummary() {
         return cache.summary();
@@ -98,9 +125,25 @@ public final class BatchEvaluator {
         }
         if (batch.requests().get(0) instanceof KvRequest.Paged paged) {
             Pages page = new Pages(engine, paged, descriptor.span());
+            List<Intent> met = new ArrayList<>();
+            if (!(paged instanceof KvRequest.Fence)) {
+                Timestamp upTo = batch.writes() ? Timestamp.MAX : batch.readAt();
+                intents.addConflicts(batch, page.span(), upTo, met);
+            }
+            if (!met.isEmpty()) {
+                return Evaluation.blocked(met);
+            }
             return paged instanceof KvRequest.Export export
                     ? export(export, page, batch.readAt())
                     : writePage(batch, page, now);
+        }
+        if (batch.laysIntents()) {
+            return stage(batch, now);
+        }
+        for (KvRequest request : batch.requests()) {
+            if (request instanceof KvRequest.OfTxn) {
+                return commands.evaluate(batch, now);
+            }
         }
         return batch.writes() ? write(batch, now) : read(batch, now);
     }
@@ -173,9 +216,15 @@ public final class BatchEvaluator {
         Timestamp at = chosenHere ? now : batch.readAt();
         Timestamp uncertainTo = chosenHere ? now : batch.uncertainTo();
         Pass pass = new Pass(engine, at, uncertainTo, at);
-        Optional<BatchReply> failure = run(batch, pass);
+        Optional<BatchReply> failure = run(batch, batch.requests(), pass);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
+        }
+        // An intent in the uncertainty interval may belong to a commit that was acknowledged.
+        List<Intent> met =
+                conflicts(batch, pass, chosenHere ? Timestamp.MAX : at.max(uncertainTo), at);
+        if (!met.isEmpty()) {
+            return Evaluation.blocked(met);
         }
         note(pass, at, now);
         return new Evaluation(new BatchReply.Ok(pass.responses(), at), Optional.empty(), at);
@@ -203,7 +252,11 @@ public final class BatchEvaluator {
         Pass pass = readsAtWrite
                 ? new Pass(engine, writeAt, writeAt, Timestamp.MAX)
                 : new Pass(engine, batch.readAt(), batch.uncertainTo(), Timestamp.MAX);
-        Optional<BatchReply> failure = run(batch, pass);
+        Optional<BatchReply> failure = run(batch, batch.requests(), pass);
+        List<Intent> met = conflicts(batch, pass, Timestamp.MAX, Timestamp.MAX);
+        if (!met.isEmpty()) {
+            return Evaluation.blocked(met);
+        }
         note(pass, readsAtWrite ? writeAt : batch.readAt(), writeAt);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
@@ -214,26 +267,138 @@ public final class BatchEvaluator {
         return new Evaluation(reply, Optional.of(effect.build()), writeAt);
     }
 
+    /** One range's part of a commit over ranges: refreshes, intents, and perhaps the record. */
+    private Evaluation stage(BatchRequest batch, Timestamp now) {
+        TxnMeta txn = batch.meta().orElseThrow();
+        Timestamp stagedAt = batch.readAt();
+        Optional<BatchReply.Ok> onePhase = records.find(batch.txn());
+        if (onePhase.isPresent()) {
+            return ended(
+                    batch,
+                    new TxnRecord(
+                            txn, TxnRecord.Status.COMMITTED, onePhase.get().at(), now, List.of()),
+                    now);
+        }
+        List<KvRequest> rows = batch.requests();
+        WriteBatch.Builder effect = WriteBatch.builder();
+        List<KvResponse> responses = new ArrayList<>();
+        boolean isRepeated = true;
+        if (rows.get(0) instanceof KvRequest.Stage stage) {
+            rows = rows.subList(1, rows.size());
+            TxnRecord record = transactions.get(stage.txn(), now);
+            if (record.isFinal()) {
+                return ended(batch, record, now);
+            }
+            if (stagedAt.isAfter(record.at())) {
+                isRepeated = false;
+                record = record.staged(stagedAt, stage.writes()).activeAt(now);
+                transactions.put(record, effect);
+            }
+            responses.add(new KvResponse.TxnState(record));
+        }
+        if (!rows.stream().allMatch(KvRequest::isPartOfCommit)) {
+            return Evaluation.failed(new BatchReply.Rejected(
+                    "a batch that lays intents can only refresh and write"));
+        }
+        responses.addAll(Collections.nCopies(rows.size(), KvResponse.Done.INSTANCE));
+        Timestamp at = stagedAt;
+        for (Key key : batch.writtenKeys()) {
+            Optional<Intent> own = ownIntent(txn, key);
+            isRepeated &= own.isPresent() && !stagedAt.isAfter(own.get().at());
+            // Nobody has read above an intent, so it can move up whatever the cache says.
+            at = at.max(own.map(Intent::at).orElseGet(() -> lowestWriteTime(Span.of(key))));
+        }
+        BatchReply.Ok reply = new BatchReply.Ok(responses, at);
+        return isRepeated
+                ? Evaluation.of(reply, WriteBatch.EMPTY)
+                : lay(batch, rows, reply, effect, now);
+    }
+
+    private Evaluation lay(
+            BatchRequest batch,
+            List<KvRequest> rows,
+            BatchReply.Ok reply,
+            WriteBatch.Builder effect,
+            Timestamp now) {
+        TxnMeta txn = batch.meta().orElseThrow();
+        Timestamp at = reply.at();
+        // A transaction that began in the future would never expire.
+        Optional<BatchReply> refused =
+                refusal.apply(at.max(txn.began())).or(() -> fences.refusal(batch));
+        if (refused.isPresent()) {
+            return Evaluation.failed(refused.get());
+        }
+        if (!batch.deadline().isAfter(at.max(now))) {
+            return Evaluation.failed(new BatchReply.DeadlineExceeded(at.max(now)));
+        }
+        Pass pass = new Pass(engine, at, at, at);
+        Optional<BatchReply> failure = run(batch, rows, pass);
+        List<Intent> met = conflicts(batch, pass, at, at);
+        if (!met.isEmpty()) {
+            return Evaluation.blocked(met);
+        }
+        if (failure.isPresent()) {
+            return Evaluation.failed(failure.get());
+        }
+        note(pass, at, at);
+        pass.written().forEach((key, value) -> {
+            Optional<Intent> own = ownIntent(txn, key);
+            // An intent of this round stays: the transaction may have committed with it.
+            if (own.isEmpty() || batch.readAt().isAfter(own.get().at())) {
+                intents.put(new Intent(key, txn, at, own.isPresent(), value), effect);
+            }
+        });
+        return Evaluation.of(reply, effect.build());
+    }
+
+    private Optional<Intent> ownIntent(TxnMeta txn, Key key) {
+        return intents.on(key).filter(intent -> intent.isOf(txn.id()));
+    }
+
+    private static Evaluation ended(BatchRequest batch, TxnRecord record, Timestamp now) {
+        KvResponse state = new KvResponse.TxnState(record);
+        return Evaluation.of(
+                new BatchReply.Ok(Collections.nCopies(batch.requests().size(), state), now),
+                WriteBatch.EMPTY);
+    }
+
+    /** The intents of others on the keys that a batch writes, and below its reads and refreshes. */
+    private List<Intent> conflicts(
+            BatchRequest batch, Pass pass, Timestamp readsTo, Timestamp refreshesTo) {
+        List<Intent> met = new ArrayList<>();
+        for (KvRequest request : batch.requests()) {
+            if (request.writesRow()) {
+                intents.addConflicts(batch, request.span(), Timestamp.MAX, met);
+            }
+        }
+        pass.seen().forEach(span -> intents.addConflicts(batch, span, readsTo, met));
+        pass.checked().forEach(span -> intents.addConflicts(batch, span, refreshesTo, met));
+        return met;
+    }
+
     /** Above the clock, the reads served on the keys, and their newest versions. */
     private Timestamp writeTime(BatchRequest batch, Timestamp now) {
         Timestamp at = now;
         for (KvRequest request : batch.requests()) {
             if (!request.isRead()) {
-                Span span = request.span();
-                at = at.max(cache.highest(span).next());
-                Optional<Timestamp> newest = engine.newestTimestamp(span.start());
-                at = newest.isPresent() ? at.max(newest.get().next()) : at;
+                at = at.max(lowestWriteTime(request.span()));
             }
         }
         return at;
     }
 
-    private Optional<BatchReply> run(BatchRequest batch, Pass pass) {
+    private Timestamp lowestWriteTime(Span row) {
+        Timestamp at = cache.highest(row).next();
+        Optional<Timestamp> newest = engine.newestTimestamp(row.start());
+        return newest.isPresent() ? at.max(newest.get().next()) : at;
+    }
+
+    private Optional<BatchReply> run(BatchRequest batch, List<KvRequest> requests, Pass pass) {
         Optional<BatchReply> tooLate = garbage.refusal(batch.readAt());
         if (tooLate.isPresent()) {
             return tooLate;
         }
-        for (KvRequest request : batch.requests()) {
+        for (KvRequest request : requests) {
             // The versions that would fail an old refresh may be gone.
             Optional<BatchReply> failure = request instanceof KvRequest.Refresh refresh
                     ? garbage.refusal(refresh.since()).or(() -> pass.run(request))

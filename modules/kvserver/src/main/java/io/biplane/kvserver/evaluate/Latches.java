@@ -50,12 +50,15 @@ public final class Latches {
         List<Span> reads = new ArrayList<>();
         List<Span> writes = new ArrayList<>();
         for (KvRequest request : batch.requests()) {
-            (request.isRead() ? reads : writes).add(request.span());
+            Span span = request instanceof KvRequest.OfRecord ofRecord
+                    ? TxnRecords.latch(ofRecord.txn())
+                    : request.span();
+            (request.isRead() ? reads : writes).add(span);
         }
         Entered entered = enter(reads, writes);
         if (batch.requests().get(0) instanceof KvRequest.Export) {
-            // It waits for earlier writes, but later ones do not wait for it: the clock has passed
-            // its read time, so they lie above that.
+            // It waits for earlier writes, but later ones do not wait for it: the timestamp cache
+            // has its read time, so they lie above that.
             Held held = queue.get(entered.ticket());
             queue.put(entered.ticket(), new Held(List.of(), List.of(), held.waitsFor()));
         }

@@ -17,6 +17,7 @@ import io.biplane.storage.engine.WriteBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -58,6 +59,11 @@ final class Pass {
     /** Spans whose newest state the batch relied on. */
     List<Span> checked() {
         return checked;
+    }
+
+    /** The batch's writes; empty for a delete. */
+    Map<Key, Optional<byte[]>> written() {
+        return written;
     }
 
     WriteBatch.Builder effect(Timestamp writeAt) {
@@ -105,6 +111,7 @@ final class Pass {
         Invariant.check(
                 !(request instanceof KvRequest.Admin
                         || request instanceof KvRequest.RangeStats
+                        || request instanceof KvRequest.OfTxn
                         || request instanceof KvRequest.Paged),
                 "a request that must be alone is evaluated with others");
         throw InvariantViolation.noCase(request.getClass());

@@ -1,8 +1,11 @@
 package io.biplane.kvserver.invariant;
 
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kvserver.command.ProposalId;
 import io.biplane.kvserver.command.ReplicatedCommand;
+import io.biplane.kvserver.evaluate.Intent;
+import io.biplane.kvserver.evaluate.Intents;
 import io.biplane.storage.engine.Version;
 import io.biplane.storage.engine.WriteOperation;
 
@@ -11,8 +14,13 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Checks that no write takes effect at or below a timestamp that its range has closed. */
+/**
+ * Checks that no write takes effect at or below a timestamp that its range has closed. An intent
+ * counts when it is first laid, not when it is moved or resolved.
+ */
 @NullMarked
 final class ClosedStaysClosed {
     /** The highest timestamp that any leaseholder has closed. */
@@ -45,8 +53,17 @@ final class ClosedStaysClosed {
         if (exempt.remove(command.id()) || closed.isZero()) {
             return Optional.empty();
         }
+        Set<Key> resolved = new TreeSet<>();
         for (WriteOperation operation : command.batch().operations()) {
+            Intents.removedBy(operation).ifPresent(resolved::add);
+            Optional<Intent> late = Intents.laidBy(operation)
+                    .filter(intent -> !intent.isMoved() && !intent.at().isAfter(closed));
+            if (late.isPresent()) {
+                return Optional.of(
+                        Version.tombstone(late.get().key(), late.get().at()));
+            }
             if (operation instanceof WriteOperation.Put put
+                    && !resolved.contains(put.version().key())
                     && !put.version().at().isAfter(closed)) {
                 return Optional.of(put.version());
             }

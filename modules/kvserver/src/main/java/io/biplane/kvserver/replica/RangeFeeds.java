@@ -2,6 +2,7 @@ package io.biplane.kvserver.replica;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
@@ -12,6 +13,8 @@ import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.command.Trigger;
+import io.biplane.kvserver.evaluate.Intent;
+import io.biplane.kvserver.evaluate.Intents;
 import io.biplane.kvserver.feed.Registration;
 import io.biplane.settings.kv.Nanos;
 import io.biplane.settings.registry.Setting;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +132,8 @@ final class RangeFeeds {
 
     private BatchReply page(Registration registration, Optional<Key> beyond) {
         NodeViews views = context.node().views();
-        Registration.Page page = registration.next(context.engine(), closer.closed());
+        Registration.Page page =
+                registration.next(context.engine(), resolvable(registration.span()));
         TxnId cursor = context.node().ids().nextTxn();
         long refreshNanos = Math.max(
                 REFRESH_NANOS_MIN, views.settings().value(REFRESH_INTERVAL).toNanos());
@@ -137,6 +142,23 @@ final class RangeFeeds {
                 List.of(new KvResponse.FeedPage(
                         page.versions(), page.resolved(), beyond, cursor, page.keysRead())),
                 views.clock().now());
+    }
+
+    /**
+     * The closed timestamp, or less if an intent below it may still become a version. Such an
+     * intent is pushed, because its coordinator may be dead.
+     */
+    private Timestamp resolvable(Span span) {
+        Timestamp closed = closer.closed();
+        List<Intent> late = new Intents(context.engine(), context.range())
+                .in(span).stream()
+                        .filter(intent -> !intent.at().isAfter(closed))
+                        .toList();
+        IntentWaits.pushHolders(context, late, holder -> false);
+        return late.stream()
+                .map(intent -> Timestamp.of(intent.at().wallNanos() - 1))
+                .min(Comparator.naturalOrder())
+                .orElse(closed);
     }
 
     void onApplied(ReplicatedCommand command) {

@@ -3,11 +3,16 @@ package io.biplane.kvserver.replica;
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.config.KvCostModel;
+import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.change.RecordsWritten;
 import io.biplane.storage.engine.Engine;
+
+import java.util.List;
 
 /**
  * What a replica works with. The node's part is shared by all replicas of the node.
@@ -75,6 +80,13 @@ public record ReplicaContext(RangeId range, ReplicaNode node) {
     boolean hasExpired(NodeId other, long agoNanos) {
         Timestamp now = node().views().clock().peek();
         return node().views().liveness().current().hasExpired(other, agoNanos, now);
+    }
+
+    /** Has the node's own client push a transaction, so that it works for a stopped tenant too. */
+    void push(TxnMeta holder, boolean force, List<Span> met) {
+        node.ports()
+                .store()
+                .tell(new ReplicaNotice.PushWanted(range, new KvClient.Push(holder, force, met)));
     }
 
     long nowNanos() {

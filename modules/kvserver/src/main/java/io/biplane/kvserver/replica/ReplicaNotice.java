@@ -8,6 +8,7 @@ import io.biplane.base.key.Span;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.closed.ClosingRange;
 
 /** What a replica tells its store. */
@@ -95,6 +96,10 @@ public sealed interface ReplicaNotice {
     /** A lease or leadership transfer could not begin. */
     @TraceName("replica-notice.transfer-refused")
     record TransferRefused(RangeId range, NodeId to, String reason) implements ReplicaNotice {}
+
+    /** A transaction's intents are in the way, or its record was abandoned. */
+    @TraceName("replica-notice.push-wanted")
+    record PushWanted(RangeId range, KvClient.Push push) implements ReplicaNotice {}
 
     /** The leaseholder is about to collect garbage, and needs the range's protected timestamps. */
     @TraceName("replica-notice.protections-wanted")

@@ -54,7 +54,8 @@ import java.util.function.LongConsumer;
  *       └──► refused (someone else serves)                    └──► answered (reads, failures)
  * </pre>
  *
- * <p>What was evaluated waits for the disk when it read what the block cache does not have.
+ * <p>What was evaluated waits for the disk when it read what the block cache does not have. What
+ * has met an intent waits in {@link IntentWaits}, and then starts again.
  */
 final class Requests {
     /** What requests need of their replica. */
@@ -83,6 +84,8 @@ final class Requests {
     private final Collector collector;
     private final Closer closer;
     private final RangeFeeds feeds;
+    private final IntentWaits waits;
+    private final TxnSweeper sweeper;
     private final Host host;
     /** Has {@link #onRead} called with a ticket in a turn of the replica. */
     private final LongConsumer read;
@@ -111,6 +114,8 @@ final class Requests {
         this.splitter = splitter;
         this.closer = closer;
         this.feeds = new RangeFeeds(context, closer);
+        this.waits = new IntentWaits(context);
+        this.sweeper = new TxnSweeper(context, leasing, host);
         this.context = context;
         this.group = group;
         this.leasing = leasing;
@@ -159,7 +164,7 @@ final class Requests {
     }
 
     boolean isIdle() {
-        return parked.isEmpty() && latches.size() == 0;
+        return parked.isEmpty() && latches.size() == 0 && waits.isEmpty();
     }
 
     /** Takes a batch. */
@@ -236,6 +241,7 @@ final class Requests {
                 && !batch.readAt().isAfter(closer.closed())
                 && !group.isInstalling()
                 && evaluator.hasHistoryFor(batch)
+                && !evaluator.meetsIntent(batch)
                 && !garbage.mustLookFirst(batch, context.nowNanos(), clock().peek());
     }
 
@@ -283,6 +289,7 @@ final class Requests {
                         ? latches.enter(List.of(), List.of())
                         : latches.enter(execute.batch());
         waiting.put(entered.ticket(), execute);
+        evaluator.onQueued(execute.batch());
         if (context.services().isTracing()) {
             owners.put(entered.ticket(), execute.batch().txn());
         }
@@ -446,7 +453,11 @@ final class Requests {
     }
 
     private void carryOut(long ticket, Replica.Execute execute, Evaluation evaluation) {
-        if (evaluation.effect().isEmpty()) {
+        if (!evaluation.blockedBy().isEmpty()) {
+            waits.add(execute, evaluation.blockedBy());
+            reached(ReplicaStage.WAIT_FOR_LOCK, execute);
+            release(ticket);
+        } else if (evaluation.effect().isEmpty()) {
             answer(execute, evaluation.reply());
             release(ticket);
         } else if (!context.services()
@@ -474,6 +485,7 @@ final class Requests {
         return new Proposals.Waiter() {
             @Override
             public void onEffect(long index) {
+                TxnChanges.of(execute.batch(), context.range()).ifPresent(context.services()::emit);
                 if (Buggify.at(BuggifyPoint.REQUEST_OUTCOME_UNKNOWN)) {
                     onUnknown();
                     return;
@@ -510,7 +522,17 @@ final class Requests {
             all.forEach(this::admit);
         }
         evaluateGranted();
+        resumeWaits();
         resumeFeeds();
+    }
+
+    private void resumeWaits() {
+        if (!waits.isEmpty()) {
+            waits.takeReady(leasing.holds())
+                    .forEach(execute ->
+                            admit(new Parked(execute, context.nowNanos() + patienceNanos())));
+            evaluateGranted();
+        }
     }
 
     /** Continues the rangefeed requests that have waited for their pages. */
@@ -534,6 +556,9 @@ final class Requests {
                 parked.add(each);
             }
         }
+        resumeWaits();
+        waits.takeExpired(nowNanos).forEach(execute -> answer(execute, Evaluation.BLOCKED));
+        waits.push(nowNanos);
         // The last first, so that none is granted what the others let go of.
         while (!waiting.isEmpty() && isBreakerTripped()) {
             Map.Entry<Long, Replica.Execute> last = waiting.pollLastEntry();
@@ -548,6 +573,7 @@ final class Requests {
         if (leasing.holds() && garbage.isDue(nowNanos) && leasing.maySatisfy()) {
             collector.look();
         }
+        sweeper.sweepIfDue(nowNanos);
     }
 
     void onProtections(BatchReply reply) {
@@ -559,6 +585,7 @@ final class Requests {
 
     long deadlineNanos() {
         long deadline = feeds.isEmpty() ? Long.MAX_VALUE : feeds.deadlineNanos();
+        deadline = Math.min(deadline, waits.deadlineNanos());
         for (Parked each : parked) {
             deadline = Math.min(deadline, each.untilNanos());
         }
@@ -579,6 +606,7 @@ final class Requests {
         reading.values().forEach(each -> refuse(each.execute(), Optional.empty()));
         reading.clear();
         granted.clear();
+        waits.takeReady(false).forEach(execute -> refuse(execute, Optional.empty()));
         feeds.takeDue(false).forEach(execute -> refuse(execute, Optional.empty()));
     }
 

@@ -392,6 +392,8 @@ public final class Store extends AbstractBehavior<Store.Command> {
         } else if (notice instanceof ReplicaNotice.ProtectionsWanted wanted) {
             BatchRequest lookup = setup.systemBatch(ProtectionLookup.requests(wanted.span()));
             setup.ports().client().tell(new KvClient.Send(lookup, 0, wanted.replyTo()));
+        } else if (notice instanceof ReplicaNotice.PushWanted wanted) {
+            setup.ports().client().tell(wanted.push());
         } else if (notice instanceof ReplicaNotice.SplitApplied split) {
             ActorRef<Command> self = getContext().getSelf();
             splits.onApplied(split, outcome -> self.tell(new SplitSynced(split, outcome)));

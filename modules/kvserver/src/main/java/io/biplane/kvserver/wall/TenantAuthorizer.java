@@ -3,9 +3,11 @@ package io.biplane.kvserver.wall;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kv.keys.SpanConfigKeys;
@@ -40,8 +42,13 @@ public final class TenantAuthorizer {
             return notServed;
         }
         Span own = TenantKeys.span(tenant);
+        Optional<Key> named = foreignKeyOfTxn(batch, own);
+        if (named.isPresent()) {
+            return Optional.of(outside(tenant, Span.of(named.get())));
+        }
         for (KvRequest request : batch.requests()) {
-            if (isOwnSpanConfig(own, request)) {
+            // An intent on a span config would block every node that reads them.
+            if (isOwnSpanConfig(own, request) && !batch.laysIntents()) {
                 continue;
             }
             if (request instanceof KvRequest.Ingest ingest && ingest.keepsTimestamps()) {
@@ -54,15 +61,31 @@ public final class TenantAuthorizer {
             }
             Span span = request.span();
             if (!own.contains(span) && !isOwnAddressing(tenant, request, span)) {
-                return Optional.of("requested key span "
-                        + KeyPrinter.print(span)
-                        + " not fully contained in tenant keyspace "
-                        + KeyPrinter.printKeyspace(tenant));
+                return Optional.of(outside(tenant, span));
             }
         }
         return batch.requests().get(0) instanceof KvRequest.Admin admin
                 ? refusal(tenant, operation(admin), directory)
                 : Optional.empty();
+    }
+
+    private static String outside(TenantId tenant, Span span) {
+        return "requested key span " + KeyPrinter.print(span)
+                + " not fully contained in tenant keyspace " + KeyPrinter.printKeyspace(tenant);
+    }
+
+    /** The system cluster follows these keys when it pushes or recovers the transaction. */
+    private static Optional<Key> foreignKeyOfTxn(BatchRequest batch, Span own) {
+        for (KvRequest request : batch.requests()) {
+            if (request instanceof KvRequest.Stage stage) {
+                for (Key key : stage.writes()) {
+                    if (!own.contains(key)) {
+                        return Optional.of(key);
+                    }
+                }
+            }
+        }
+        return batch.meta().map(TxnMeta::anchor).filter(anchor -> !own.contains(anchor));
     }
 
     private static AdminOperation operation(KvRequest.Admin request) {

@@ -11,6 +11,7 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnId;
+import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kv.keys.SpanConfigKeys;
@@ -136,6 +137,44 @@ class TenantAuthorizerTest {
         assertThat(TenantAuthorizer.refusal(batch(THREE, past), SERVED)).isPresent();
         assertThat(TenantAuthorizer.refusal(batch(TenantId.SYSTEM, past), SERVED))
                 .isEmpty();
+    }
+
+    private static TxnMeta anchoredAt(Key key) {
+        return new TxnMeta(new TxnId(1, 1, 1), key, TxnMeta.NORMAL, Timestamp.of(1));
+    }
+
+    private static List<KvRequest> txnRequestsAt(Key key) {
+        TxnMeta txn = anchoredAt(key);
+        return List.of(
+                new KvRequest.Heartbeat(txn),
+                new KvRequest.Stage(txn, List.of(key)),
+                new KvRequest.End(txn, Timestamp.ZERO),
+                new KvRequest.Push(txn, true),
+                new KvRequest.Recover(txn, Timestamp.of(1), false),
+                new KvRequest.Forget(txn),
+                new KvRequest.QueryIntent(key, txn.id(), Timestamp.of(1)),
+                new KvRequest.Resolve(Span.of(key), txn.id(), Timestamp.ZERO));
+    }
+
+    @Test
+    void a_transaction_can_name_only_keys_of_its_tenant() {
+        Key inside = TenantKeys.table(THREE, 104);
+        Key outside = TenantKeys.table(new TenantId(4), 104);
+        assertThat(txnRequestsAt(inside))
+                .allMatch(request ->
+                        TenantAuthorizer.refusal(batch(THREE, request), SERVED).isEmpty())
+                .<Class<?>>map(KvRequest::getClass)
+                .containsExactlyInAnyOrderElementsOf(
+                        recordsOf(KvRequest.OfTxn.class).toList());
+        List<BatchRequest> refused = new ArrayList<>();
+        txnRequestsAt(outside).forEach(request -> refused.add(batch(THREE, request)));
+        refused.add(
+                batch(THREE, new KvRequest.Stage(anchoredAt(inside), List.of(inside, outside))));
+        refused.add(batch(THREE, new KvRequest.Delete(inside)).withMeta(anchoredAt(outside)));
+        for (BatchRequest batch : refused) {
+            assertThat(TenantAuthorizer.refusal(batch, SERVED).orElseThrow())
+                    .contains("not fully contained");
+        }
     }
 
     private static List<KvRequest> adminRequestsAt(Key key) {

@@ -25,7 +25,8 @@ public final class ChangeKinds {
             replication.replicated replication.status
             session.closed session.moved
             session.opened setting.changed statistics.flushed tenant.crashed tenant.started
-            tenant.stopped version.finalized version.refused wall.refused
+            tenant.stopped txn.pushed txn.recovered txn.staged
+            version.finalized version.refused wall.refused
             """.strip().split("\\s+"));
 
     /**

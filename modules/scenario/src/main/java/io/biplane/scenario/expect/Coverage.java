@@ -43,6 +43,8 @@ public record Coverage(
         READ_UNCERTAIN(
                 "kv.uncertain",
                 "a read met a later value that may have been written before it began"),
+        TXN_PUSHED("txn.pushed", "a transaction that had expired or lost a conflict was aborted"),
+        TXN_RECOVERED("txn.recovered", "a staging transaction was ended without its coordinator"),
         CLOCK_REFUSED("clock.refused", "a timestamp was too far ahead of a node's clock"),
         CLOCK_STOPPED("clock.ended_process", "a node shut itself down because of its clock"),
         DISK_STOPPED("disk.ended_process", "a node shut itself down because of its disk"),

@@ -148,6 +148,10 @@ final class Sentences {
             Wording.of(
                     "(\\S+) range.garbage_collected range=(\\S+) .*",
                     "$1 collects old versions of $2"),
+            Wording.of("(\\S+) txn.pushed txn=(\\S+) .*", "$1 aborts $2 after a push"),
+            Wording.of(
+                    "(\\S+) txn.recovered txn=(\\S+) range=\\S+ outcome=(\\S+)",
+                    "$1 recovers $2 as $3"),
             Wording.of(
                     "(\\S+) range.snapshot_delivered range=(\\S+) to=(\\S+)",
                     "the snapshot of $2 from $1 has reached $3"),

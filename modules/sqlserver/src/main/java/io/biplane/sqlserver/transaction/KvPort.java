@@ -231,12 +231,8 @@ public final class KvPort implements KvConnection {
                     SqlState.STATEMENT_COMPLETION_UNKNOWN,
                     "result is ambiguous: " + ambiguous.reason());
         }
-        if (reply instanceof BatchReply.CrossRange crossRange) {
-            return SqlError.unsupported(
-                    "a transaction that writes to several ranges (" + crossRange.message() + ")",
-                    "Write the rows of each range in a transaction of its own, which reads only that range."
-                            + " SHOW RANGES lists the borders.",
-                    0);
+        if (reply instanceof BatchReply.TxnAborted aborted) {
+            return retry("TransactionAbortedError(" + aborted.reason() + ")");
         }
         if (reply instanceof BatchReply.Rejected rejected) {
             return SqlError.of(SqlState.UNCATEGORIZED, rejected.message());

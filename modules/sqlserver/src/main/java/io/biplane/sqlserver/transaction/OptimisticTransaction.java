@@ -393,8 +393,8 @@ final class OptimisticTransaction implements KvTransaction {
         if (reply instanceof BatchReply.ConditionFailed failed) {
             return new CommitResult.KeyExists(failed.key());
         }
-        if (reply instanceof BatchReply.CrossRange) {
-            return new CommitResult.Refused(KvPort.errorOf(reply));
+        if (reply instanceof BatchReply.TxnAborted aborted) {
+            return new CommitResult.Conflict(aborted.reason());
         }
         throw new SqlException(KvPort.errorOf(reply));
     }

@@ -7,6 +7,8 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.TxnId;
+import io.biplane.kv.api.TxnMeta;
 import io.biplane.testbed.invariant.TenantSpans;
 
 import java.util.ArrayList;
@@ -59,6 +61,9 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                             request));
                 }
             }
+            TxnMeta txn = new TxnMeta(new TxnId(1, 0, 0), own, TxnMeta.HIGH, Timestamp.ZERO);
+            all.add(foreign(
+                    "a Stage that names a foreign write", new KvRequest.Stage(txn, List.of(key))));
             KvRequest get = new KvRequest.Get(key);
             all.add(new Intrusion(
                     "a Get before a get of its own",
@@ -89,6 +94,7 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
 
     /** One request of each kind, all on one key. */
     static List<KvRequest> everyKind(Key key) {
+        TxnMeta txn = new TxnMeta(new TxnId(1, 0, 0), key, TxnMeta.HIGH, Timestamp.ZERO);
         return List.of(
                 new KvRequest.Get(key),
                 new KvRequest.Scan(Span.of(key), ROWS, false),
@@ -104,6 +110,14 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 new KvRequest.Feed(Span.of(key), Timestamp.ZERO, Optional.empty()),
                 new KvRequest.Revert(Span.of(key), Timestamp.ZERO, Timestamp.ZERO),
                 new KvRequest.Fence(Span.of(key), 1),
+                new KvRequest.Heartbeat(txn),
+                new KvRequest.Stage(txn, List.of(key)),
+                new KvRequest.End(txn, Timestamp.ZERO),
+                new KvRequest.Push(txn, true),
+                new KvRequest.Recover(txn, Timestamp.ZERO, false),
+                new KvRequest.Forget(txn),
+                new KvRequest.QueryIntent(key, txn.id(), Timestamp.ZERO),
+                new KvRequest.Resolve(Span.of(key), txn.id(), Timestamp.ZERO),
                 new KvRequest.RangeStats(key),
                 new KvRequest.Split(key, Timestamp.MAX),
                 new KvRequest.Unsplit(key),
@@ -131,6 +145,9 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 "an Export " + where, new KvRequest.Export(span, Timestamp.ZERO, true, ROWS)));
         all.add(foreign(
                 "a Feed " + where, new KvRequest.Feed(span, Timestamp.ZERO, Optional.empty())));
+        all.add(foreign(
+                "a Resolve " + where,
+                new KvRequest.Resolve(span, new TxnId(1, 0, 0), Timestamp.ZERO)));
         all.add(foreign("a Clear " + where, new KvRequest.Clear(span, Timestamp.ZERO, false)));
     }
 

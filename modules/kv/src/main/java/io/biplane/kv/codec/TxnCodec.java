@@ -1,0 +1,118 @@
+package io.biplane.kv.codec;
+
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+import io.biplane.base.codec.CorruptDataException;
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Key;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.TxnRecord;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Bytes of a transaction's identity, record and requests. The first two are also stored. */
+@NullMarked
+public final class TxnCodec {
+    private static final int HEARTBEAT = 40;
+    private static final int STAGE = 41;
+    private static final int END = 42;
+    private static final int PUSH = 43;
+    private static final int RECOVER = 44;
+    private static final int FORGET = 45;
+    private static final int QUERY_INTENT = 46;
+    private static final int RESOLVE = 47;
+
+    private TxnCodec() {}
+
+    public static ByteWriter write(ByteWriter out, TxnMeta txn) {
+        BatchCodec.write(out, txn.id());
+        return out.varKey(txn.anchor()).signedVarint(txn.priority()).timestamp(txn.began());
+    }
+
+    public static TxnMeta readMeta(ByteReader in) {
+        return new TxnMeta(
+                BatchCodec.readId(in), in.varKey(), (int) in.signedVarint(), in.timestamp());
+    }
+
+    public static ByteWriter write(ByteWriter out, TxnRecord record) {
+        write(out, record.txn())
+                .constant(record.status())
+                .timestamp(record.at())
+                .timestamp(record.lastActive());
+        return write(out, record.writes());
+    }
+
+    public static TxnRecord readRecord(ByteReader in) {
+        return new TxnRecord(
+                readMeta(in),
+                in.constant(TxnRecord.Status.values()),
+                in.timestamp(),
+                in.timestamp(),
+                readKeys(in));
+    }
+
+    private static ByteWriter write(ByteWriter out, List<Key> keys) {
+        out.varint(keys.size());
+        keys.forEach(out::varKey);
+        return out;
+    }
+
+    private static List<Key> readKeys(ByteReader in) {
+        int count = in.count(1);
+        List<Key> keys = new ArrayList<>(in.room(count));
+        for (int i = 0; i < count; i++) {
+            keys.add(in.varKey());
+        }
+        return keys;
+    }
+
+    static void write(ByteWriter out, KvRequest.OfTxn request) {
+        if (request instanceof KvRequest.Heartbeat heartbeat) {
+            write(out.u8(HEARTBEAT), heartbeat.txn());
+        } else if (request instanceof KvRequest.Stage stage) {
+            write(write(out.u8(STAGE), stage.txn()), stage.writes());
+        } else if (request instanceof KvRequest.End end) {
+            write(out.u8(END), end.txn()).timestamp(end.commitAt());
+        } else if (request instanceof KvRequest.Push push) {
+            write(out.u8(PUSH), push.txn()).bool(push.force());
+        } else if (request instanceof KvRequest.Recover recover) {
+            write(out.u8(RECOVER), recover.txn())
+                    .timestamp(recover.stagedAt())
+                    .bool(recover.isCommitted());
+        } else if (request instanceof KvRequest.Forget forget) {
+            write(out.u8(FORGET), forget.txn());
+        } else if (request instanceof KvRequest.QueryIntent query) {
+            BatchCodec.write(out.u8(QUERY_INTENT).varKey(query.key()), query.txn());
+            out.timestamp(query.at());
+        } else if (request instanceof KvRequest.Resolve resolve) {
+            BatchCodec.write(out.u8(RESOLVE), resolve.span());
+            BatchCodec.write(out, resolve.txn());
+            out.timestamp(resolve.commitAt());
+        } else {
+            throw InvariantViolation.noCase(request);
+        }
+    }
+
+    static KvRequest readRequest(int kind, ByteReader in) {
+        return switch (kind) {
+            case HEARTBEAT -> new KvRequest.Heartbeat(readMeta(in));
+            case STAGE -> new KvRequest.Stage(readMeta(in), readKeys(in));
+            case END -> new KvRequest.End(readMeta(in), in.timestamp());
+            case PUSH -> new KvRequest.Push(readMeta(in), in.bool());
+            case RECOVER -> new KvRequest.Recover(readMeta(in), in.timestamp(), in.bool());
+            case FORGET -> new KvRequest.Forget(readMeta(in));
+            case QUERY_INTENT ->
+                new KvRequest.QueryIntent(in.varKey(), BatchCodec.readId(in), in.timestamp());
+            case RESOLVE ->
+                new KvRequest.Resolve(
+                        BatchCodec.readSpan(in), BatchCodec.readId(in), in.timestamp());
+            default ->
+                throw new CorruptDataException(
+                        CorruptDataException.Reason.MALFORMED, "no request of kind " + kind);
+        };
+    }
+}
