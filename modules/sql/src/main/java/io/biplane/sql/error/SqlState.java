@@ -91,6 +91,7 @@ public enum SqlState {
     TOO_MANY_COLUMNS("54011"),
     OBJECT_NOT_IN_PREREQUISITE_STATE("55000"),
     CANT_CHANGE_RUNTIME_PARAM("55P02"),
+    LOCK_NOT_AVAILABLE("55P03"),
     OPERATOR_INTERVENTION("57000"),
     QUERY_CANCELED("57014"),
     /** The server or virtual cluster is shutting down or draining. */

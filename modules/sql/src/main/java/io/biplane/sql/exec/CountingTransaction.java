@@ -3,9 +3,11 @@ package io.biplane.sql.exec;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.sql.error.SqlError;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Counts what passes through the port, and ends the wait for it when the statement is cancelled.
@@ -25,11 +27,21 @@ public final class CountingTransaction implements KvTransaction {
 
     @Override
     public Promise<List<Optional<byte[]>>> get(List<Key> keys) {
+        return countedGet(() -> inner.get(keys));
+    }
+
+    @Override
+    public Promise<List<Optional<byte[]>>> get(List<Key> keys, RowLock lock) {
+        return countedGet(() -> inner.get(keys, lock)).recover(this::stopWaiting);
+    }
+
+    private Promise<List<Optional<byte[]>>> countedGet(
+            Supplier<Promise<List<Optional<byte[]>>>> read) {
         if (cancellation.reason().isPresent()) {
             return Promise.failed(cancellation.reason().get());
         }
         work.addKvRequest();
-        return cancellation.orCancelled(inner.get(keys)).then(values -> {
+        return cancellation.orCancelled(read.get()).then(values -> {
             for (Optional<byte[]> value : values) {
                 if (value.isPresent()) {
                     work.addRowsRead(1);
@@ -41,16 +53,60 @@ public final class CountingTransaction implements KvTransaction {
 
     @Override
     public Promise<ScanPage> scan(Span span, int maxRows, boolean reverse) {
+        return countedScan(() -> inner.scan(span, maxRows, reverse));
+    }
+
+    @Override
+    public Promise<ScanPage> scan(Span span, int maxRows, boolean reverse, RowLock lock) {
+        return countedScan(() -> inner.scan(span, maxRows, reverse, lock))
+                .recover(this::stopWaiting);
+    }
+
+    /** A cancelled statement gives up its places in the queues. */
+    private <T> Promise<T> stopWaiting(SqlError error) {
+        if (cancellation.reason().isPresent()) {
+            inner.cancelWaits();
+        }
+        return Promise.failed(error);
+    }
+
+    private Promise<ScanPage> countedScan(Supplier<Promise<ScanPage>> read) {
         if (cancellation.reason().isPresent()) {
             return Promise.failed(cancellation.reason().get());
         }
         work.addKvRequest();
-        return cancellation.orCancelled(inner.scan(span, maxRows, reverse)).then(page -> {
+        return cancellation.orCancelled(read.get()).then(page -> {
             work.addRowsRead(page.rows().size());
             for (ScanPage.Pair pair : page.rows()) {
                 work.addKvBytesRead(pair.key().length() + pair.value().length);
             }
         });
+    }
+
+    @Override
+    public void setPriority(TxnPriority priority) {
+        inner.setPriority(priority);
+    }
+
+    @Override
+    public void setLockTimeout(long nanos) {
+        inner.setLockTimeout(nanos);
+    }
+
+    @Override
+    public void cancelWaits() {
+        inner.cancelWaits();
+    }
+
+    @Override
+    public boolean isAborted() {
+        return inner.isAborted();
+    }
+
+    /** The new attempt is not counted. */
+    @Override
+    public Optional<KvTransaction> restart(TxnOptions options) {
+        return inner.restart(options);
     }
 
     @Override

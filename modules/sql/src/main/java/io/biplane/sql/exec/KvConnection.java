@@ -2,6 +2,8 @@ package io.biplane.sql.exec;
 
 import io.biplane.base.key.Timestamp;
 
+import java.util.List;
+
 /** Where a session gets its transactions from. One per tenant server or one per session. */
 public interface KvConnection {
     /** A new transaction, within the tenant's own span. Costs nothing until it reads or writes. */
@@ -13,5 +15,10 @@ public interface KvConnection {
      */
     default Timestamp uncertainTo() {
         return Timestamp.ZERO;
+    }
+
+    /** The holders and waiters of the row locks in the tenant's span, by key. */
+    default Promise<List<LockInfo>> locks() {
+        return Promise.ready(List.of());
     }
 }

@@ -39,6 +39,44 @@ public interface KvTransaction {
      */
     Promise<ScanPage> scan(Span span, int maxRows, boolean reverse);
 
+    /**
+     * Like {@link #get}, and locks the rows that exist until the transaction ends. If one is newer
+     * than the snapshot and the snapshot cannot move, the promise fails with 40001, but the
+     * transaction stays open and holds the lock. A lock that may not be waited for gives 55P03.
+     *
+     * <p>An adapter that has one user at a time needs no locks.
+     */
+    default Promise<List<Optional<byte[]>>> get(List<Key> keys, RowLock lock) {
+        return get(keys);
+    }
+
+    /** Like {@link #scan}, and locks the rows as {@link #get(List, RowLock)} does. */
+    default Promise<ScanPage> scan(Span span, int maxRows, boolean reverse, RowLock lock) {
+        return scan(span, maxRows, reverse);
+    }
+
+    /** Has no effect after the first lock. */
+    default void setPriority(TxnPriority priority) {}
+
+    /** Limits each later wait for a lock, the commit's included; 0 for no limit. */
+    default void setLockTimeout(long nanos) {}
+
+    /** Fails the locking reads that are outstanding with 57014. The transaction stays open. */
+    default void cancelWaits() {}
+
+    /** Whether it has lost a deadlock or was pushed, so that it can only be rolled back. */
+    default boolean isAborted() {
+        return false;
+    }
+
+    /**
+     * Ends this attempt and begins another that holds its locks, and so cannot lose those rows
+     * again. If there are no locks to keep, nothing happens and the result is empty.
+     */
+    default Optional<KvTransaction> restart(TxnOptions options) {
+        return Optional.empty();
+    }
+
     /** Whether a value is buffered for a key in {@code span}. Nothing is read. */
     boolean buffersValueIn(Span span);
 

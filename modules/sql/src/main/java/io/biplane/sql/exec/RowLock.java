@@ -1,0 +1,23 @@
+package io.biplane.sql.exec;
+
+import org.jspecify.annotations.NullMarked;
+
+/** How a read locks the rows that it returns. */
+@NullMarked
+public record RowLock(Strength strength, Wait policy) {
+    /** What {@code UPDATE} and {@code DELETE} take. */
+    public static final RowLock FOR_UPDATE = new RowLock(Strength.EXCLUSIVE, Wait.BLOCK);
+
+    /** Only shared locks are compatible with each other. */
+    public enum Strength {
+        SHARED,
+        EXCLUSIVE
+    }
+
+    /** What happens at a row that another transaction has locked. */
+    public enum Wait {
+        BLOCK,
+        NOWAIT,
+        SKIP_LOCKED
+    }
+}
