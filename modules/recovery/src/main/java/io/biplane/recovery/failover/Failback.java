@@ -3,6 +3,8 @@ package io.biplane.recovery.failover;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.server.ServiceMode;
+import io.biplane.recovery.backup.BackupJob;
+import io.biplane.recovery.backup.BackupPlan;
 import io.biplane.recovery.change.ReplicationChange;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.Ingestions;
@@ -14,6 +16,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.TenantReplication;
 
@@ -104,6 +107,20 @@ public final class Failback {
         Timestamp earliest = Collections.min(retained);
         if (earliest.isAfter(divergence)) {
             throw refusal(refused + "history retained since " + earliest, FULL_COPY);
+        }
+    }
+
+    /** Fails while a backup reads the virtual cluster, whose past the revert would change. */
+    public static void checkNoBackup(TenantRecord destination, List<JobRecord> jobs) {
+        for (JobRecord job : jobs) {
+            if (job.spec().type().equals(BackupJob.NAME)
+                    && !job.status().isFinished()
+                    && BackupPlan.of(job).coverage().tenant().equals(destination.id())) {
+                throw refusal(
+                        "cannot start replication for tenant " + name(destination) + " while job "
+                                + job.id() + " backs it up",
+                        "Wait for the job, or cancel it.");
+            }
         }
     }
 

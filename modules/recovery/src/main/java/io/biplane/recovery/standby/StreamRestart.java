@@ -69,8 +69,10 @@ final class StreamRestart {
     private Promise<Checked> check(KvTransaction transaction, SourceTenant source) {
         return stopped(transaction).flatMap(row -> {
             Timestamp divergence = Failback.divergence(context.server().clusterId(), row, source);
-            return new ProducerJobs(context)
-                    .retained(transaction, row.id())
+            return new Jobs(context)
+                    .all(transaction)
+                    .then(jobs -> Failback.checkNoBackup(row, jobs))
+                    .flatMap(jobs -> new ProducerJobs(context).retained(transaction, row.id()))
                     .then(retained -> Failback.checkHistory(row, divergence, retained))
                     .map(retained -> new Checked(row, divergence));
         });

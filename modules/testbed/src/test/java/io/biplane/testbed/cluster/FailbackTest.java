@@ -103,6 +103,11 @@ class FailbackTest {
                 .isEqualTo(
                         "55000 cannot start replication for tenant \"main\" (3) in service mode shared; service mode must be none");
         pair.run(PRIMARY, STOP);
+        String backup = pair.rows(
+                        PRIMARY, "BACKUP VIRTUAL CLUSTER main INTO 's3://b/c' WITH detached")
+                .get(0);
+        assertThat(pair.error(PRIMARY, FROM_WEST)).endsWith("while job " + backup + " backs it up");
+        pair.run(PRIMARY, "SHOW JOB WHEN COMPLETE " + backup);
         assertThat(pair.error(PRIMARY, FROM_WEST.replace("OF main", "OF other")))
                 .contains("cannot reconfigure existing tenant");
         assertThat(pair.error(PRIMARY, FROM_EAST)).contains("cannot reconfigure existing tenant");
@@ -113,7 +118,8 @@ class FailbackTest {
         pair.run(
                 PRIMARY,
                 "CANCEL JOB "
-                        + pair.rows(PRIMARY, "SELECT job_id FROM [SHOW JOBS]").get(0));
+                        + pair.rows(PRIMARY, "SELECT min(job_id) FROM [SHOW JOBS]")
+                                .get(0));
         assertThat(pair.error(PRIMARY, FROM_WEST)).contains("no history is retained");
 
         assertThat(pair.jobs(STANDBY)).containsExactly("succeeded", "running");

@@ -143,17 +143,26 @@ class FailoverTest {
     }
 
     @Test
-    void when_theSourcesClockIsAhead_then_newWritesAreAboveTheFailoverTime() {
-        replicating(1);
-        pair.clusters.named("east").nodes().get(0).host().clock().jump(20_000_000_000L);
-        Timestamp ahead = pair.catchUp(45);
+    void when_theSourcesClockIsAhead_then_theCopyIsReadyOnlyOnceAllClocksArePastTheTime() {
+        pair = ReplicationPair.of(1);
+        pair.clusters.named("east").nodes().get(0).host().clock().jump(3_000_000_000L);
+        pair.run(
+                STANDBY,
+                "SET CLUSTER SETTING " + ReplicationPair.CONSUMER
+                        + "failover_signal_poll_interval = '100ms'",
+                CREATE);
+        pair.runUntil(() -> !pair.replicatedTime().isZero(), 20);
 
-        pair.run(STANDBY, LATEST);
-        serve(30);
+        BigDecimal time = new BigDecimal(pair.rows(STANDBY, LATEST).get(0));
+        serve(3);
 
-        assertThat(new BigDecimal(pair.rows("west.main", "SELECT cluster_logical_timestamp()")
-                        .get(0)))
-                .isGreaterThan(SystemTime.decimal(ahead));
+        String activation = pair.rows(
+                        STANDBY,
+                        "SELECT activation_time FROM [SHOW VIRTUAL CLUSTER main WITH PRIOR REPLICATION DETAILS]")
+                .get(0);
+        assertThat(new BigDecimal(activation).subtract(time).longValue())
+                .as("the maximum offset")
+                .isGreaterThan(500_000_000L);
     }
 
     @Test
