@@ -7,6 +7,7 @@ import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.Phase;
+import io.biplane.recovery.ingestion.ReplicatedZones;
 import io.biplane.recovery.producer.ProducerJobs;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceUri;
@@ -77,7 +78,9 @@ public final class Failover {
         return context.bulk()
                 .fence(plan.destination(), plan.epoch() + 1)
                 .flatMap(fenced -> new Reversion(job, state.failoverTime(), plan.epoch() + 1).run())
-                .flatMap(reverted -> awaitClocks())
+                .flatMap(reverted -> new ReplicatedZones(context, plan.destination())
+                        .applyAsOf(state.failoverTime()))
+                .flatMap(applied -> awaitClocks())
                 .flatMap(passed -> Transactions.run(context.kv(), this::pauseSchedules))
                 .map(paused -> new JobEnd.Succeeded(
                         job.record().progress().state(),

@@ -77,14 +77,9 @@ final class Reversion {
      */
     private Promise<Boolean> forgetInstances(Span piece) {
         Span instances = SystemTables.sqlInstances(plan.destination());
-        return piece.contains(instances.start()) ? removeAll(instances) : Promise.ready(true);
-    }
-
-    private Promise<Boolean> removeAll(Span span) {
-        return job.control()
-                .bulk()
-                .revertPage(span, Timestamp.ZERO, Timestamp.ZERO, epoch)
-                .flatMap(rest -> rest.map(this::removeAll).orElseGet(() -> Promise.ready(true)));
+        return piece.contains(instances.start())
+                ? job.control().bulk().removeAll(instances, epoch)
+                : Promise.ready(true);
     }
 
     private Promise<Boolean> revertFrom(Span span) {

@@ -10,7 +10,7 @@
  * starts. For a job whose payload has epoch E:
  *
  * <pre>
- * E - 1  a failback's revert
+ * E - 1  a failback's revert, or the emptying of a new destination
  * E      the stream's ingests
  * E + 1  the failover's revert
  * E + 2  the virtual cluster's SQL servers

@@ -2,7 +2,8 @@
  * What a standby stores about a stream: the payload and the progress of its ingestion job.
  *
  * <p>Entry type: {@link io.biplane.recovery.ingestion.Ingestions}, through which statements and the
- * job change the rows.
+ * job change the rows. {@link io.biplane.recovery.ingestion.ReplicatedZones} keeps the copy's span
+ * configs.
  *
  * <p>Invariants: every version of the source at or below the replicated time is durable on the
  * standby. The replicated time and the retained time never fall. The retained time is at most the

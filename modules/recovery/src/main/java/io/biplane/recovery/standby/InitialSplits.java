@@ -7,6 +7,7 @@ import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.progress.Workers;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.TenantData;
 
@@ -37,11 +38,25 @@ final class InitialSplits {
                 .filter(key -> TenantKeys.isSplittable(key)
                         && !key.equals(TenantKeys.prefix(plan.destination())))
                 .toList();
-        Promise<Boolean> split = TenantData.splitOff(context, plan.destination());
+        Promise<Boolean> split = TenantData.splitOff(context, plan.destination())
+                .flatMap(own -> removeLeftovers(context, plan));
         for (Key key : keys) {
             split = split.flatMap(before -> context.ranges().split(key, until).map(done -> true));
         }
         return split.flatMap(done -> Workers.forEach(keys, key -> scatter(context, key)));
+    }
+
+    /**
+     * A CREATE VIRTUAL CLUSTER that was interrupted, or lost this id to the stream, has left its
+     * version and its root user, which would hide the source's. The fence keeps a late attempt from
+     * removing ingested data.
+     */
+    private static Promise<Boolean> removeLeftovers(ControlContext context, IngestionPlan plan) {
+        return context.bulk()
+                .removeAll(TenantKeys.span(plan.destination()), plan.epoch() - 1)
+                .recover(error ->
+                        BulkKv.isFenced(error) ? Promise.ready(true) : Promise.failed(error))
+                .flatMap(removed -> context.bulk().fence(plan.destination(), plan.epoch()));
     }
 
     /** A range that stays where it is only costs throughput, so a failure is ignored. */

@@ -39,6 +39,9 @@ final class StreamCreation {
     /** A producer that is not reached in this time is left to expire. Our choice. */
     private static final Duration RELEASE_WAIT = Duration.ofSeconds(5);
 
+    /** Above 0, which the job uses to empty the destination. */
+    private static final long FIRST_EPOCH = 1;
+
     private final ControlContext context;
     private final ReplicationStatement.Create statement;
     private final StreamOptions options;
@@ -135,7 +138,7 @@ final class StreamCreation {
                 stream.id(),
                 stream.start(),
                 false,
-                0);
+                FIRST_EPOCH);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.biplane.recovery.standby;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Phase;
+import io.biplane.recovery.ingestion.ReplicatedZones;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceUri;
 import io.biplane.recovery.source.StreamPlan;

@@ -192,6 +192,15 @@ public final class BulkKv {
                 .map(resume -> resume.map(key -> new Span(key, span.end())));
     }
 
+    /**
+     * Reverts a whole span to before its first version. Unlike {@link #clear}, a fence stops it.
+     */
+    public Promise<Boolean> removeAll(Span span, long epoch) {
+        return revertPage(span, Timestamp.ZERO, Timestamp.ZERO, epoch)
+                .flatMap(rest ->
+                        rest.isPresent() ? removeAll(rest.get(), epoch) : Promise.ready(true));
+    }
+
     /** Removes a span with its history at once. For data that no reader has seen. */
     public Promise<?> clear(Span span) {
         return clearFrom(span, Timestamp.ZERO, false);

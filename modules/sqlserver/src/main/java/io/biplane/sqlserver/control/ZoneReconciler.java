@@ -74,21 +74,31 @@ public final class ZoneReconciler {
         });
     }
 
-    private Promise<ZoneTree> reconcile(KvTransaction transaction) {
-        return reconcile(transaction, context.server().tenant(), new ZoneStatements(context)::tree);
+    private Promise<Boolean> reconcile(KvTransaction transaction) {
+        TenantId tenant = context.server().tenant();
+        return reconcile(
+                transaction,
+                tenant,
+                () -> new ZoneStatements(context).tree().map(tree -> tree.records(tenant)));
     }
 
     /**
-     * Buffers the writes that make a virtual cluster's records match the zones that are read then.
+     * Reads a virtual cluster's records, and buffers the writes that turn them into the wanted
+     * ones.
+     *
+     * @param wanted is called after the read; by the first key that each record applies to
      */
-    public static Promise<ZoneTree> reconcile(
-            KvTransaction transaction, TenantId tenant, Supplier<Promise<ZoneTree>> zones) {
+    public static Promise<Boolean> reconcile(
+            KvTransaction transaction,
+            TenantId tenant,
+            Supplier<Promise<SortedMap<Key, ZoneConfig>>> wanted) {
         return Transactions.scan(
                         transaction,
                         SpanConfigKeys.records(ZoneTree.span(tenant)),
                         new ArrayList<>())
-                .flatMap(stored ->
-                        zones.get().then(tree -> write(transaction, stored, tree.records(tenant))));
+                .flatMap(
+                        stored -> wanted.get().then(records -> write(transaction, stored, records)))
+                .map(written -> true);
     }
 
     private static void write(

@@ -10,13 +10,18 @@ import static io.biplane.testbed.cluster.ReplicationPair.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Span;
 import io.biplane.kernel.cpu.MachineClock;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.change.ReplicationChange;
 import io.biplane.recovery.change.ReplicationStatus;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import java.util.Map;
 
 /** A stream under faults on either side and between them. */
 @Tag("slow")
@@ -142,6 +147,27 @@ class ReplicationFaultsTest {
 
             assertThat(reason(pair))
                     .matches("replication error: .*replication stream \\d+ timed out.*");
+        }
+    }
+
+    @Test
+    void when_anInterruptedCreateHasLeftRowsUnderTheId_then_theyDoNotHideTheSources() {
+        try (ReplicationPair pair = ReplicationPair.of(1)) {
+            SimCluster west = pair.clusters.named("west");
+            Span copy = TenantKeys.span(new TenantId(3));
+            west.runSql("system", "CREATE VIRTUAL CLUSTER lost", result -> {});
+            while (west.invariants().contents().values(west.ranges(copy).get(0), copy).stream()
+                    .allMatch(Map::isEmpty)) {
+                pair.sim.runFor(10_000);
+            }
+            west.node("west.n1").kill();
+            west.node("west.n1").boot();
+            pair.runFor(15);
+
+            pair.run(STANDBY, CREATE);
+
+            assertThat(pair.status("id")).isEqualTo("3");
+            pair.assertCatchesUp(20);
         }
     }
 

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.change.ReplicationChange;
 import io.biplane.sql.session.SystemTime;
@@ -19,6 +20,16 @@ import org.junit.jupiter.api.Test;
 /** What a stream copies, and how statements control it. */
 class ReplicationStreamTest {
     private static final String ALTER = "ALTER VIRTUAL CLUSTER main ";
+
+    private static int storedConfigs(SimCluster cluster) {
+        return cluster.invariants()
+                .contents()
+                .values(
+                        cluster.systemTablesRange(),
+                        SpanConfigKeys.records(TenantKeys.span(new TenantId(3))))
+                .orElseThrow()
+                .size();
+    }
 
     @Test
     void when_aStreamRuns_then_theStandbyHasEveryVersionUnderItsOwnPrefix() {
@@ -131,7 +142,7 @@ class ReplicationStreamTest {
             Span copy = TenantKeys.span(new TenantId(3));
             pair.load("east.main", 10);
             pair.run(STANDBY, enabled + "false", CREATE);
-            pair.catchUp(20);
+            Timestamp withoutZones = pair.catchUp(20);
             int rangeCount = west.ranges(copy).size();
 
             pair.run("east.main", "ALTER TABLE t CONFIGURE ZONE USING gc.ttlseconds = 600");
@@ -140,6 +151,16 @@ class ReplicationStreamTest {
 
             pair.run(STANDBY, enabled + "true");
             pair.await(() -> west.ranges(copy).size() > rangeCount, 15);
+
+            assertThat(storedConfigs(west)).isPositive();
+            pair.run(
+                    STANDBY,
+                    ALTER + "COMPLETE REPLICATION TO SYSTEM TIME '"
+                            + SystemTime.decimal(withoutZones) + "'");
+            pair.await(() -> pair.status("status").equals("ready"), 15);
+            assertThat(storedConfigs(west))
+                    .as("after a failover to before the zone")
+                    .isZero();
         }
     }
 

@@ -92,6 +92,25 @@ class ReplicationTimersTest {
     }
 
     @Test
+    void when_theSourceIsGone_then_aFailoverWaitsForTheJobsNextPoll() {
+        try (ReplicationPair pair = new ReplicationPair(
+                quick(primary(1)),
+                standby(1).with(CONSUMER + "failover_signal_poll_interval", "25s"))) {
+            pair.run(STANDBY, CREATE);
+            pair.runUntil(() -> !pair.replicatedTime().isZero(), 10);
+            // A silent source causes no checkpoint, at which the job would also see the time.
+            pair.sim.network().isolate("east.n1");
+            pair.runFor(11);
+            pair.run(STANDBY, "ALTER VIRTUAL CLUSTER main COMPLETE REPLICATION TO LATEST");
+
+            pair.runFor(7);
+            assertThat(pair.status("status")).isEqualTo("replication pending failover");
+            pair.runFor(4);
+            assertThat(pair.status("status")).isEqualTo("ready");
+        }
+    }
+
+    @Test
     void when_theBufferIsFull_then_itIsFlushedEarlyAndTheSourceWaits() {
         try (ReplicationPair pair = new ReplicationPair(
                 quick(primary(1)),
