@@ -76,6 +76,7 @@ class StateChangesTest {
         WITHOUT_A_WORD.put("range.transfer_refused", "its step is told as one without effect");
         WITHOUT_A_WORD.put("replication.failback_started", "each failback has one");
         WITHOUT_A_WORD.put("replication.failover_started", "each failover has one");
+        WITHOUT_A_WORD.put("replication.reader_starting", "each reader has one");
         WITHOUT_A_WORD.put("replication.replicated", "each stream has some");
         WITHOUT_A_WORD.put("replication.status", "each stream has some");
         WITHOUT_A_WORD.put("session.opened", "each client has one");

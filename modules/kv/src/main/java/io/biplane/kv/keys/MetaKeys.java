@@ -30,7 +30,10 @@ public final class MetaKeys {
      * look.
      */
     public static Span lookup(TenantId tenant, Key key) {
-        return new Span(record(key.next()), records(tenant).end());
+        // A reader virtual cluster looks up keys of its standby.
+        TenantId owner = tenant.isSystem() ? tenant : TenantKeys.owner(key);
+        return new Span(
+                record(key.next()), records(owner.isSystem() ? tenant : owner).end());
     }
 
     /**

@@ -177,7 +177,8 @@ final class ReplicaBreakers {
         if (isOn(range)) {
             Key first = range.span().start();
             Key own = TenantKeys.span(setup.tenant()).start();
-            Key key = setup.tenant().isSystem() || first.compareTo(own) >= 0 ? first : own;
+            Key key =
+                    setup.tenant().isSystem() || !TenantKeys.owner(first).isSystem() ? first : own;
             breakers.merge(
                     new Replica(range.id(), node),
                     new Breaker(key, nowNanos, 0, 0, 0),

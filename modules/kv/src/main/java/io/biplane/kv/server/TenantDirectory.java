@@ -11,13 +11,17 @@ import java.util.TreeMap;
  * {@code NodeView} as the rows of {@code system.tenants} change.
  *
  * @param tenants by id
+ * @param readers for each reader virtual cluster, the standby virtual cluster that it may read
  */
-public record TenantDirectory(NavigableMap<TenantId, TenantAccess> tenants) {
+public record TenantDirectory(
+        NavigableMap<TenantId, TenantAccess> tenants, NavigableMap<TenantId, TenantId> readers) {
     /** Knows only the system virtual cluster. */
-    public static final TenantDirectory EMPTY = new TenantDirectory(new TreeMap<>());
+    public static final TenantDirectory EMPTY =
+            new TenantDirectory(new TreeMap<>(), new TreeMap<>());
 
     public TenantDirectory {
         tenants = Collections.unmodifiableNavigableMap(new TreeMap<>(tenants));
+        readers = Collections.unmodifiableNavigableMap(new TreeMap<>(readers));
     }
 
     /** An unknown virtual cluster is not served. */
@@ -29,12 +33,12 @@ public record TenantDirectory(NavigableMap<TenantId, TenantAccess> tenants) {
     public TenantDirectory with(TenantId tenant, TenantAccess access) {
         TreeMap<TenantId, TenantAccess> next = new TreeMap<>(tenants);
         next.put(tenant, access);
-        return new TenantDirectory(next);
+        return new TenantDirectory(next, readers);
     }
 
     public TenantDirectory without(TenantId tenant) {
         TreeMap<TenantId, TenantAccess> next = new TreeMap<>(tenants);
         next.remove(tenant);
-        return new TenantDirectory(next);
+        return new TenantDirectory(next, readers);
     }
 }

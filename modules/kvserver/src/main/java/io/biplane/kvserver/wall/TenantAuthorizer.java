@@ -24,7 +24,8 @@ import java.util.Optional;
  *
  * <p>The system virtual cluster may do everything. Any other may touch only keys of its own span
  * while its service runs, may read the addressing records of its own ranges, and may read and write
- * the span configs of its own keys.
+ * the span configs of its own keys. A reader virtual cluster may also read the keys and addressing
+ * records of its standby virtual cluster.
  */
 public final class TenantAuthorizer {
     private TenantAuthorizer() {}
@@ -40,8 +41,12 @@ public final class TenantAuthorizer {
             return notServed;
         }
         Span own = TenantKeys.span(tenant);
+        TenantId standby = directory.readers().get(tenant);
         for (KvRequest request : batch.requests()) {
             if (isOwnSpanConfig(own, request)) {
+                continue;
+            }
+            if (standby != null && isReadOf(standby, request)) {
                 continue;
             }
             if (request instanceof KvRequest.Ingest ingest && ingest.keepsTimestamps()) {
@@ -114,6 +119,15 @@ public final class TenantAuthorizer {
                 ? Optional.empty()
                 : Optional.of(
                         "operation not allowed when in service mode \"" + access.mode() + "\"");
+    }
+
+    private static boolean isReadOf(TenantId standby, KvRequest request) {
+        boolean isRead = request instanceof KvRequest.Get
+                || request instanceof KvRequest.Scan
+                || request instanceof KvRequest.Export
+                || request instanceof KvRequest.RangeStats;
+        return (isRead && TenantKeys.span(standby).contains(request.span()))
+                || isOwnAddressing(standby, request, request.span());
     }
 
     private static boolean isOwnAddressing(TenantId tenant, KvRequest request, Span span) {

@@ -30,7 +30,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 class TenantAuthorizerTest {
@@ -170,6 +172,43 @@ class TenantAuthorizerTest {
                                 external)
                         .orElseThrow())
                 .contains("can_admin_relocate_range");
+    }
+
+    @Test
+    void a_reader_may_only_read_and_only_its_standby() {
+        TenantId standby = new TenantId(5);
+        TenantId reader = new TenantId(7);
+        TenantAccess shared = TenantAccess.unrestricted(ServiceMode.SHARED);
+        TenantDirectory directory = new TenantDirectory(
+                        SERVED.tenants(), new TreeMap<>(Map.of(reader, standby)))
+                .with(reader, shared);
+        Key key = TenantKeys.table(standby, 104);
+
+        assertThat(answered(reader, key, directory))
+                .containsExactly("Get", "Scan", "RangeStats", "Export");
+        assertThat(answered(reader, MetaKeys.record(key), directory))
+                .containsExactly("Get", "Scan");
+        assertThat(answered(THREE, key, directory)).isEmpty();
+        assertThat(answered(reader, key, directory.with(reader, shared.withMode(ServiceMode.NONE))))
+                .isEmpty();
+        for (TenantId other : List.of(TenantId.SYSTEM, THREE, new TenantId(6))) {
+            Key foreign = TenantKeys.table(other, 104);
+            assertThat(answered(reader, foreign, directory)).isEmpty();
+            assertThat(answered(reader, MetaKeys.record(foreign), directory)).isEmpty();
+        }
+        KvRequest beyond =
+                new KvRequest.Scan(new Span(key, TenantKeys.table(reader, 104)), 1, false);
+        assertThat(TenantAuthorizer.refusal(batch(reader, beyond), directory)).isPresent();
+    }
+
+    /** The kinds of request that are authorized on a key. */
+    private static List<String> answered(TenantId tenant, Key key, TenantDirectory directory) {
+        return Stream.of(requestsAt(key), pagedRequestsOn(key, key.next()), adminRequestsAt(key))
+                .flatMap(List::stream)
+                .filter(request -> TenantAuthorizer.refusal(batch(tenant, request), directory)
+                        .isEmpty())
+                .map(request -> request.getClass().getSimpleName())
+                .toList();
     }
 
     private static Stream<Class<?>> recordsOf(Class<?> type) {

@@ -32,6 +32,7 @@ import io.biplane.recovery.backup.BackupJob;
 import io.biplane.recovery.processor.ProcessorService;
 import io.biplane.recovery.producer.ProducerJob;
 import io.biplane.recovery.producer.ProducerService;
+import io.biplane.recovery.reader.ReaderJob;
 import io.biplane.recovery.restore.RestoreJob;
 import io.biplane.recovery.standby.IngestionJob;
 import io.biplane.recovery.statement.RecoveryStatements;
@@ -273,6 +274,7 @@ final class NodeParts {
                 List.of(
                         new BackupJob(),
                         new RestoreJob(),
+                        new ReaderJob(),
                         new GcJob(),
                         new MigrationJob(),
                         new ProducerJob(),

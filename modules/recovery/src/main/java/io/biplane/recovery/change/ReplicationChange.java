@@ -61,4 +61,17 @@ public sealed interface ReplicationChange extends StateChange {
             return Field.listOf("tenant_id", tenant.value(), "job", job, "divergence_time", time);
         }
     }
+
+    /** A reader virtual cluster is about to be served. It may read the keys of {@code standby}. */
+    record ReaderStarting(TenantId reader, TenantId standby) implements ReplicationChange {
+        @Override
+        public String kind() {
+            return "replication.reader_starting";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("tenant_id", reader.value(), "standby_id", standby.value());
+        }
+    }
 }

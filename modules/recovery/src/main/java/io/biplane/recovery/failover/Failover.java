@@ -75,8 +75,9 @@ public final class Failover {
     public Promise<JobEnd> run() {
         completeProducer();
         long retentionJob = new Jobs(context).newId();
-        return context.bulk()
-                .fence(plan.destination(), plan.epoch() + 1)
+        // The reader's time may lie above the failover time.
+        return TenantData.dropReader(context, plan.destination())
+                .flatMap(dropped -> context.bulk().fence(plan.destination(), plan.epoch() + 1))
                 .flatMap(fenced -> new Reversion(job, state.failoverTime(), plan.epoch() + 1).run())
                 .flatMap(reverted -> new ReplicatedZones(context, plan.destination())
                         .applyAsOf(state.failoverTime()))

@@ -2,7 +2,6 @@ package io.biplane.recovery.ingestion;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
-import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.feed.Frontier;
@@ -12,7 +11,6 @@ import io.biplane.sqlserver.record.JobRecord;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The progress of an ingestion job, with the options that statements can change.
@@ -24,7 +22,6 @@ import java.util.Optional;
  * @param failoverTime zero until COMPLETE REPLICATION sets it
  * @param retention how far the retained time trails the replicated time
  * @param sourceAddresses the source's nodes as of the last plan
- * @param reader the reader virtual cluster
  * @param reverted the keys of the destination that a revert has finished
  * @param error why the job is retrying or has paused itself; otherwise empty
  */
@@ -36,7 +33,6 @@ public record IngestionState(
         Timestamp failoverTime,
         Duration retention,
         List<String> sourceAddresses,
-        Optional<TenantId> reader,
         List<Span> reverted,
         String error) {
     /** Source: docs/reference/replication.md §4. */
@@ -60,7 +56,6 @@ public record IngestionState(
                 Timestamp.ZERO,
                 retention,
                 List.of(),
-                Optional.empty(),
                 List.of(),
                 "");
     }
@@ -92,7 +87,6 @@ public record IngestionState(
                 failoverTime,
                 retention,
                 sourceAddresses,
-                reader,
                 reverted,
                 error);
     }
@@ -106,7 +100,6 @@ public record IngestionState(
                 failoverTime,
                 retention,
                 sourceAddresses,
-                reader,
                 reverted,
                 error);
     }
@@ -120,7 +113,6 @@ public record IngestionState(
                 next,
                 retention,
                 sourceAddresses,
-                reader,
                 reverted,
                 error);
     }
@@ -134,7 +126,6 @@ public record IngestionState(
                 failoverTime,
                 next,
                 sourceAddresses,
-                reader,
                 reverted,
                 error);
     }
@@ -147,21 +138,6 @@ public record IngestionState(
                 retainedTime,
                 failoverTime,
                 retention,
-                next,
-                reader,
-                reverted,
-                error);
-    }
-
-    public IngestionState withReader(Optional<TenantId> next) {
-        return new IngestionState(
-                phase,
-                frontier,
-                replicatedTime,
-                retainedTime,
-                failoverTime,
-                retention,
-                sourceAddresses,
                 next,
                 reverted,
                 error);
@@ -176,7 +152,6 @@ public record IngestionState(
                 failoverTime,
                 retention,
                 sourceAddresses,
-                reader,
                 next,
                 error);
     }
@@ -190,7 +165,6 @@ public record IngestionState(
                 failoverTime,
                 retention,
                 sourceAddresses,
-                reader,
                 reverted,
                 next);
     }
@@ -203,7 +177,6 @@ public record IngestionState(
                 .timestamp(failoverTime)
                 .varint(retention.toNanos());
         Fields.writeList(out, sourceAddresses, out::text);
-        out.varint(reader.map(TenantId::value).orElse(0L));
         Fields.writeList(out, reverted, span -> Fields.writeSpan(out, span));
         return out.text(error).toBytes();
     }
@@ -219,7 +192,6 @@ public record IngestionState(
                 in.timestamp(),
                 Duration.ofNanos(in.varint()),
                 Fields.readList(in, in::text),
-                Optional.of(in.varint()).filter(id -> id != 0).map(TenantId::new),
                 Fields.readList(in, () -> Fields.readSpan(in)),
                 in.text());
     }

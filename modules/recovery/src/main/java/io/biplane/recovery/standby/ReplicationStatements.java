@@ -6,6 +6,7 @@ import io.biplane.recovery.failover.FailoverRequest;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
 import io.biplane.recovery.producer.ProducerJobs;
+import io.biplane.recovery.reader.Readers;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.ReplicationStatement;
@@ -103,11 +104,10 @@ public final class ReplicationStatements {
         throw InvariantViolation.noCase(statement);
     }
 
-    private static StreamOptions options(
+    private StreamOptions options(
             ReplicationStatement.Options written, RecoveryPort.Session session) {
         if (written.hasReader()) {
-            throw SqlError.unsupported("READ VIRTUAL CLUSTER", "Read after a failover.", 1)
-                    .toException();
+            Readers.checkVersion(context);
         }
         return StreamOptions.of(written, session);
     }
@@ -126,8 +126,11 @@ public final class ReplicationStatements {
             }
             return setWindow(target, options.expirationWindow().get());
         }
-        return new StreamControl(context, target)
-                .setRetention(options.retention().orElseThrow());
+        StreamControl control = new StreamControl(context, target);
+        Promise<ControlReply> added =
+                options.hasReader() ? control.addReader() : Promise.ready(ControlReply.Done.DONE);
+        return added.flatMap(
+                done -> options.retention().map(control::setRetention).orElse(added));
     }
 
     private boolean hasSetSource() {

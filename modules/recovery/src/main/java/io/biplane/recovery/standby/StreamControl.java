@@ -1,11 +1,16 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.recovery.change.ReplicationStatus;
 import io.biplane.recovery.ingestion.Ingestions;
+import io.biplane.recovery.reader.Readers;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.JobClaim;
 import io.biplane.sqlserver.record.JobRecord;
@@ -62,6 +67,31 @@ final class StreamControl {
                 stream,
                 stream.state().withRetention(retention),
                 stream.job().status()));
+    }
+
+    Promise<ControlReply> addReader() {
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> ingestions.find(transaction, target).flatMap(stream -> {
+                            ReplicationStatus status = Ingestions.status(stream.job());
+                            if (status != ReplicationStatus.REPLICATING) {
+                                throw SqlError.of(
+                                                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                                                "cannot add a reader to tenant \""
+                                                        + stream.tenant().name() + "\" in status \""
+                                                        + status.word(
+                                                                context.server().binary()) + "\"")
+                                        .hint("Try again when its status is \"replicating\".")
+                                        .toException();
+                            }
+                            return Readers.add(
+                                    context,
+                                    transaction,
+                                    stream.tenant().id(),
+                                    stream.tenant().name());
+                        }))
+                .then(added -> new Jobs(context).notifyServers())
+                .map(added -> ControlReply.Done.DONE);
     }
 
     /** @param write buffers the change, and returns the job's new row */

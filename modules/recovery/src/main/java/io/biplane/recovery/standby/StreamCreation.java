@@ -7,6 +7,7 @@ import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
 import io.biplane.recovery.producer.ProducerJobs;
+import io.biplane.recovery.reader.Readers;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceStream;
@@ -123,7 +124,15 @@ final class StreamCreation {
                                                     ReplicatedSpans.of(plan.sourceTenant()),
                                                     options.retentionOrDefault()),
                                             description);
-                                }))
+                                })
+                                .flatMap(destination -> options.hasReader()
+                                        ? Readers.add(
+                                                        context,
+                                                        transaction,
+                                                        destination,
+                                                        statement.name().text())
+                                                .map(added -> destination)
+                                        : Promise.ready(destination)))
                 .then(destination -> ingestions.created(id, destination))
                 .map(destination -> true);
     }
@@ -148,7 +157,10 @@ final class StreamCreation {
         if (error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
             return Promise.failed(error);
         }
-        boolean isIgnored = statement.isIfNotExists() && error.state() == SqlState.DUPLICATE_OBJECT;
+        // The name that is taken may also be the reader's.
+        boolean isIgnored = statement.isIfNotExists()
+                && error.state() == SqlState.DUPLICATE_OBJECT
+                && error.message().contains('"' + statement.name().text() + '"');
         return release(context, source, stream.id())
                 .flatMap(released -> isIgnored ? Promise.ready(false) : Promise.failed(error));
     }

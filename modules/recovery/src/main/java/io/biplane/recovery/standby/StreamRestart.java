@@ -7,6 +7,7 @@ import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
 import io.biplane.recovery.producer.ProducerJobs;
+import io.biplane.recovery.reader.Readers;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceStream;
@@ -99,19 +100,28 @@ final class StreamRestart {
                 statement.options()));
         return Transactions.run(
                         context.kv(),
-                        transaction -> check(transaction, stream.tenant()).then(checked -> {
-                            IngestionPlan plan = plan(checked, uri, stream);
-                            ingestions.create(
-                                    transaction,
-                                    id,
-                                    checked.destination(),
-                                    plan,
-                                    IngestionState.initial(
+                        transaction -> check(transaction, stream.tenant())
+                                .then(checked -> {
+                                    IngestionPlan plan = plan(checked, uri, stream);
+                                    ingestions.create(
+                                            transaction,
+                                            id,
+                                            checked.destination(),
                                             plan,
-                                            ReplicatedSpans.of(plan.sourceTenant()),
-                                            options.retentionOrDefault()),
-                                    description);
-                        }))
+                                            IngestionState.initial(
+                                                    plan,
+                                                    ReplicatedSpans.of(plan.sourceTenant()),
+                                                    options.retentionOrDefault()),
+                                            description);
+                                })
+                                .flatMap(checked -> options.hasReader()
+                                        ? Readers.add(
+                                                        context,
+                                                        transaction,
+                                                        checked.destination().id(),
+                                                        checked.destination().name())
+                                                .map(added -> checked)
+                                        : Promise.ready(checked)))
                 .then(checked -> ingestions.created(id, checked.destination().id()))
                 .map(checked -> true);
     }

@@ -22,7 +22,7 @@ public final class ChangeKinds {
             raft.stepdown range.garbage_collected range.replicas range.snapshot
             range.snapshot_delivered range.snapshot_failed range.split range.transfer_refused
             replication.failback_started replication.failover_started
-            replication.replicated replication.status
+            replication.reader_starting replication.replicated replication.status
             session.closed session.moved
             session.opened setting.changed statistics.flushed tenant.crashed tenant.started
             tenant.stopped version.finalized version.refused wall.refused

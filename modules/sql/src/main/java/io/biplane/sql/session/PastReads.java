@@ -57,6 +57,14 @@ final class PastReads {
 
     /** The time that the clause names, which must not be in the future. */
     Timestamp time(Expr clause) {
+        if (server.environment().readerTime().isPresent()) {
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "cannot use AS OF SYSTEM TIME on a reader virtual cluster")
+                    .at(clause.position())
+                    .hint("Leave the clause out: a reader always reads at a replicated time.")
+                    .toException();
+        }
         Timestamp at = timeOrFuture(clause);
         Timestamp now = server.environment().now();
         if (at.isAfter(now)) {
@@ -84,13 +92,18 @@ final class PastReads {
 
     /**
      * The time at which a statement reads in a transaction of its own; empty if it has no clause,
-     * or repeats that of the open transaction.
+     * or repeats that of the open transaction. In a reader virtual cluster it needs no clause.
      */
     Optional<Timestamp> ownTime(Statement statement) {
-        return statement instanceof Statement.Select select
-                        && select.body() instanceof Query.Block block
-                ? block.asOf().flatMap(this::ownTime)
-                : Optional.empty();
+        if (!(statement instanceof Statement.Select select)) {
+            return Optional.empty();
+        }
+        if (select.body() instanceof Query.Block block && block.asOf().isPresent()) {
+            return ownTime(block.asOf().get());
+        }
+        return transaction.past().isPresent()
+                ? Optional.empty()
+                : server.environment().readerTime();
     }
 
     Optional<Timestamp> ownTime(Expr clause) {

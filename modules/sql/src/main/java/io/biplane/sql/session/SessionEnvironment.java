@@ -6,6 +6,7 @@ import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.scalar.Function;
 
 import java.util.List;
+import java.util.Optional;
 
 /** What a session asks its surroundings: the time of the node it runs on, and unique numbers. */
 public interface SessionEnvironment {
@@ -44,6 +45,13 @@ public interface SessionEnvironment {
      */
     default boolean hasDescriptorLease() {
         return true;
+    }
+
+    /**
+     * In a reader virtual cluster, the replicated time at which statements read. It never falls.
+     */
+    default Optional<Timestamp> readerTime() {
+        return Optional.empty();
     }
 
     /**

@@ -76,6 +76,9 @@ public final class SqlSession {
         this.settings = new SettingStatements(variables, transaction);
         this.view = new SessionContext(server, variables, settings, prepared);
         variables.release(view.release());
+        if (server.environment().readerTime().isPresent()) {
+            variables.forbidWrites();
+        }
         this.controlPlane = ports.controlPlane();
         this.authorizer = new Authorizer(user, controlPlane, variables, bounds);
         this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);

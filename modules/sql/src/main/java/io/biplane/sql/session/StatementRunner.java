@@ -87,6 +87,13 @@ final class StatementRunner {
 
     Promise<StatementResult> run(
             PreparedStatements.Prepared prepared, List<?> parameters, WorkCounters work) {
+        Optional<Timestamp> readerTime = server.environment().readerTime();
+        if (readerTime.isPresent()
+                && transaction.open().isPresent()
+                && transaction.past().isEmpty()) {
+            // A reader's transaction keeps the time of its first statement.
+            return readAt(readerTime.get(), work).flatMap(moved -> run(prepared, parameters, work));
+        }
         Statement statement = prepared.parsed().statement();
         if (statement instanceof Statement.Select select
                 && !prepared.parsed().shown().isEmpty()) {
@@ -100,7 +107,8 @@ final class StatementRunner {
             return explain(explain, prepared, parameters, work);
         }
         if (statement instanceof FingerprintStatement show) {
-            return fingerprints.run(show, transaction.past().map(PastReads.Past::at), work);
+            return fingerprints.run(
+                    show, transaction.past().map(PastReads.Past::at).or(() -> readerTime), work);
         }
         if (statement instanceof RangeStatement range) {
             if (range.isChange()) {

@@ -64,7 +64,16 @@ public final class TenantSql {
      * @param ports its own ways to storage, to other instances and to the control plane
      */
     public SqlSession openSession(String user, SessionPorts ports) {
-        return new SqlSession(this, user, ports);
+        return new SqlSession(
+                this,
+                user,
+                environment.readerTime().isEmpty()
+                        ? ports
+                        : new SessionPorts(
+                                new ReaderConnection(ports.kv(), environment),
+                                ports.flows(),
+                                ports.controlPlane(),
+                                ports.yielding()));
     }
 
     public TenantIdentity tenant() {

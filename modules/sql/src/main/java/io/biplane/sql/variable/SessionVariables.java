@@ -59,6 +59,7 @@ public final class SessionVariables {
 
     private TreeMap<String, String> values = new TreeMap<>();
     private Used used;
+    private boolean areWritesForbidden;
     /** Present in a transaction that has set something. */
     private Optional<Outcomes> outcomes = Optional.empty();
 
@@ -150,7 +151,7 @@ public final class SessionVariables {
                 value(DATABASE),
                 // Other instances know how text is written as long as nobody has changed that.
                 text == TextSettings.DEFAULT ? mode : Distribution.Mode.OFF,
-                isOn("default_transaction_read_only"),
+                areWritesForbidden || isOn("default_transaction_read_only"),
                 Units.bytes(value("distsql_workmem")).orElseThrow(),
                 number("statement_timeout"),
                 text);
@@ -202,6 +203,13 @@ public final class SessionVariables {
     /** Whether transactions read only unless they say otherwise. */
     public boolean isReadOnly() {
         return used.isReadOnly();
+    }
+
+    /** Makes the session read-only, whatever it sets later. */
+    public void forbidWrites() {
+        areWritesForbidden = true;
+        used = used(used.text());
+        transactionIsReadOnly(true);
     }
 
     /** How values are read and written; the very default if nothing is set. */

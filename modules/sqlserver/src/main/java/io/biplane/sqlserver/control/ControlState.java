@@ -117,7 +117,21 @@ public record ControlState(
                                 : TenantAccess.of(mode));
             }
         }
-        return new TenantDirectory(access);
+        return new TenantDirectory(access, readers());
+    }
+
+    /** A reader's access ends with the stream, even if its own row is not changed. */
+    private TreeMap<TenantId, TenantId> readers() {
+        TreeMap<TenantId, TenantId> readers = new TreeMap<>();
+        for (TenantRecord tenant : tenants.values()) {
+            tenant.replication()
+                    .readerOf()
+                    .map(tenants::get)
+                    .filter(standby -> standby.dataState() == DataState.ADD
+                            && standby.replication().hasIngestionJob())
+                    .ifPresent(standby -> readers.put(tenant.id(), standby.id()));
+        }
+        return readers;
     }
 
     /** Adds an override to a map being collected. */

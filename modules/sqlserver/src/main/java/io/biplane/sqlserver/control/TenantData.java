@@ -22,6 +22,7 @@ import io.biplane.sqlserver.record.TenantRecord;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Virtual clusters as a job of the system cluster reads or fills them. One that is being filled has
@@ -143,6 +144,35 @@ public final class TenantData {
                                                 transaction,
                                                 row.withDataState(DataState.DROPPING)))))
                 .flatMap(dropped -> context.bulk().clearTenant(id).map(cleared -> true));
+    }
+
+    /** The reader of a standby virtual cluster, unless it is dropped. */
+    public static Optional<TenantRecord> readerOf(List<TenantRecord> tenants, TenantId standby) {
+        return tenants.stream()
+                .filter(row -> row.dataState() != DataState.DROPPING
+                        && row.replication().readerOf().equals(Optional.of(standby)))
+                .findFirst();
+    }
+
+    /** Drops the reader of a standby virtual cluster, served or not, and notifies the nodes. */
+    public static Promise<Boolean> dropReader(ControlContext context, TenantId standby) {
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> all(transaction)
+                                .map(tenants -> readerOf(tenants, standby)
+                                        .map(row -> TenantStatements.markDropped(
+                                                transaction,
+                                                new Jobs(context),
+                                                row.withServiceMode(ServiceMode.NONE),
+                                                false))))
+                .flatMap(gcJob -> gcJob.isPresent() ? publish(context) : Promise.ready(false));
+    }
+
+    /** Has the nodes read {@code system.tenants} before their next poll. */
+    public static Promise<Boolean> publish(ControlContext context) {
+        return context.coordinator()
+                .ask(CoordinatorPort.RefreshSystem.INSTANCE)
+                .map(refusal -> true);
     }
 
     /** Buffers a change of a row that the transaction has read. */

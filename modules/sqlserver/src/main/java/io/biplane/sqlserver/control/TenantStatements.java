@@ -248,6 +248,12 @@ final class TenantStatements {
                     .hint("Use ALTER VIRTUAL CLUSTER STOP SERVICE before dropping a tenant.")
                     .toException();
         }
+        return Optional.of(markDropped(transaction, jobs, tenant, statement.isImmediate()));
+    }
+
+    /** Returns the job that clears the data. */
+    static long markDropped(
+            KvTransaction transaction, Jobs jobs, TenantRecord tenant, boolean isImmediate) {
         transaction.put(
                 SystemTables.tenant(tenant.id()),
                 tenant.withDataState(DataState.DROPPING).encode());
@@ -255,9 +261,9 @@ final class TenantStatements {
         jobs.create(
                 transaction,
                 job,
-                new DroppedObject(tenant.id(), List.of(), 0, statement.isImmediate())
+                new DroppedObject(tenant.id(), List.of(), 0, isImmediate)
                         .job("tenant " + tenant.id().value()));
-        return Optional.of(job);
+        return job;
     }
 
     static Promise<ControlReply> rename(

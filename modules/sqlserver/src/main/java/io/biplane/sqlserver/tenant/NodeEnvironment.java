@@ -9,34 +9,40 @@ import io.biplane.sql.session.SessionEnvironment;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Time and numbers for SQL: the machine's own clock, and row ids made of time and node. */
 final class NodeEnvironment implements SessionEnvironment {
     private static final long NANOS_PER_MICRO = 1_000L;
 
     private final TenantServerSetup setup;
-    private final Users users;
+    private final ServerState state;
     private final DescriptorLeases leases;
     private final LiveSettings settings;
     private final UniqueIds rowIds;
 
-    NodeEnvironment(
-            TenantServerSetup setup, Users users, DescriptorLeases leases, LiveSettings settings) {
-        this.settings = settings;
+    NodeEnvironment(TenantServerSetup setup, ServerState state, DescriptorLeases leases) {
+        this.settings = state.live();
         this.setup = setup;
-        this.users = users;
+        this.state = state;
         this.leases = leases;
         this.rowIds = new UniqueIds(setup);
     }
 
     @Override
     public boolean hasDescriptorLease() {
-        return leases.held().isPresent();
+        // A reader's lease does not cover the descriptors of its standby.
+        return leases.held().isPresent() && state.readerTime().isEmpty();
+    }
+
+    @Override
+    public Optional<Timestamp> readerTime() {
+        return state.readerTime();
     }
 
     @Override
     public List<SqlRole> roles() {
-        return users.directory().values().stream()
+        return state.users().directory().values().stream()
                 .map(user -> new SqlRole(
                         user.name(),
                         user.isAdmin(),

@@ -3,6 +3,7 @@ package io.biplane.sqlserver.tenant;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
@@ -15,6 +16,7 @@ import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -30,6 +32,9 @@ final class ServerState implements ServerView {
     private final UniqueIds ids;
     private Known known;
     private Phase phase = Phase.STARTING;
+
+    /** Present in a reader virtual cluster, from its first poll on. */
+    private Optional<Timestamp> readerTime = Optional.empty();
 
     /** The settings are what rows and overrides say. */
     private record Known(
@@ -74,6 +79,14 @@ final class ServerState implements ServerView {
     @Override
     public void users(SortedMap<String, UserRecord> newest) {
         users.know(newest);
+    }
+
+    Optional<Timestamp> readerTime() {
+        return readerTime;
+    }
+
+    void readerTime(Timestamp read) {
+        readerTime = Optional.of(read);
     }
 
     OwnRows rows() {

@@ -14,6 +14,7 @@ import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.route.KvClient;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.version.VersionRules;
@@ -39,6 +40,7 @@ import io.biplane.sqlserver.job.JobRegistry;
 import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.job.JobScheduler;
 import io.biplane.sqlserver.record.JobQueue;
+import io.biplane.sqlserver.record.ReaderTime;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.rpc.RpcServices;
 import io.biplane.sqlserver.session.SessionProtocol;
@@ -133,9 +135,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 context.messageAdapter(
                         CoordinatorClient.Answer.class,
                         TenantServerProtocol.CoordinatorAnswered::new));
-        NodeEnvironment environment =
-                new NodeEnvironment(setup, state.users(), leases, state.live());
-        Key tenantPrefix = KeyEncoding.tenantPrefix(tenant.id().value());
+        NodeEnvironment environment = new NodeEnvironment(setup, state, leases);
+        // A reader's SQL sees the tables and the catalog of its standby.
+        Key tenantPrefix = KeyEncoding.tenantPrefix(
+                tenant.replication().readerOf().orElse(tenant.id()).value());
         TenantSql sql = TenantSql.create(
                 new TenantIdentity(tenant.id().value(), tenant.name()), tenantPrefix, environment);
         this.registry = new FlowRegistry(
@@ -244,12 +247,22 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         if (isDue && !state.isLeaving()) {
             List<KvRequest> requests = new ArrayList<>(
                     OwnRows.requests(state.tenant(), instances.request(kv.nowNanos())));
+            boolean isReader = state.record().replication().readerOf().isPresent();
+            if (isReader) {
+                requests.add(new KvRequest.Get(ReaderTime.key(state.tenant())));
+            }
             int ownCount = requests.size();
             SessionUsers.Poll users = sessions.pollUsers();
             requests.addAll(users.requests());
             kv.send(requests).then(reply -> {
                 if (reply instanceof BatchReply.Ok ok) {
                     users.onRead(ok.responses().subList(ownCount, requests.size()));
+                    if (isReader) {
+                        ((KvResponse.Value) ok.responses().get(ownCount - 1))
+                                .value()
+                                .map(ReaderTime::decode)
+                                .ifPresent(state::readerTime);
+                    }
                 }
                 onRead(reply);
             });

@@ -35,6 +35,7 @@ import io.biplane.node.supervisor.SystemClusterSupervisor;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.storage.journal.PersistencePlugins;
+import io.biplane.testbed.invariant.ReaderTenants;
 import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.invariant.VersionOrder;
 
@@ -78,6 +79,7 @@ public final class SimCluster {
             new ShownStates(() -> SimNode.medianWallNanos(this.nodes.values()));
     private final SimulationInvariants invariants;
     private final VersionOrder versionOrder;
+    private final ReaderTenants readers = new ReaderTenants();
     /** By name, in order of their numbers. */
     private final LinkedHashMap<String, SimNode> nodes = new LinkedHashMap<>();
 
@@ -139,6 +141,7 @@ public final class SimCluster {
         sim.trace().onStateChange(cluster.observer::onEvent);
         sim.trace().onStateChange(cluster::onDrained);
         cluster.shown.watch(sim.trace(), cluster::has);
+        cluster.readers.watch(sim.trace(), cluster::has);
         cluster.versionOrder.watch(sim.trace(), cluster::has);
         sim.trace().onDelivery(List.of(StoreLiveness.Promise.class), cluster::onPromise);
         for (NodeConfig node : config.nodes()) {
@@ -540,9 +543,14 @@ public final class SimCluster {
      * costs.
      */
     public TenantIsolation watchTenantIsolation() {
-        TenantIsolation isolation = new TenantIsolation(this::has);
+        TenantIsolation isolation = new TenantIsolation(this::has, readers);
         isolation.watch(sim.trace());
         return isolation;
+    }
+
+    /** The reader virtual clusters that it has had. */
+    public ReaderTenants readers() {
+        return readers;
     }
 
     ShownStates shown() {

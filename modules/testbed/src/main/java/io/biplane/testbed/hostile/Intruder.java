@@ -3,12 +3,14 @@ package io.biplane.testbed.hostile;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.invariant.TenantSpans;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +110,9 @@ public final class Intruder {
                 virtualCluster,
                 victim,
                 isStopped,
-                orders(Intrusion.of(tenant, attacked.get().id())));
+                orders(Intrusion.of(tenant, attacked.get().id()).stream()
+                        .filter(intrusion -> !isReadOfStandby(tenant, intrusion))
+                        .toList()));
         from.intrude(
                 HostileClient.create(
                         mission,
@@ -117,6 +121,17 @@ public final class Intruder {
                                 () -> done.accept(Outcome.failed(
                                         "the hostile client ended with " + from.name())))),
                 "hostile-client");
+    }
+
+    /** Such a batch is a reader's right, and may be answered. */
+    private boolean isReadOfStandby(TenantId tenant, Intrusion intrusion) {
+        return intrusion.isForeign()
+                && intrusion.requests().stream()
+                        .filter(request -> !(request instanceof KvRequest.Get
+                                        && TenantSpans.keyspace(tenant).contains(request.span()))
+                                && !(request instanceof KvRequest.Scan
+                                        && TenantSpans.addressing(tenant).contains(request.span())))
+                        .allMatch(request -> cluster.readers().mayAsk(tenant, request));
     }
 
     /** A node that still has a server of it may not have heard, and its wall neither. */

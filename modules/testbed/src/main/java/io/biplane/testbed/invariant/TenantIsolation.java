@@ -38,6 +38,7 @@ public final class TenantIsolation {
     private static final String SERVERS = "/virtual-clusters/";
 
     private final Predicate<String> isOurs;
+    private final ReaderTenants readers;
     private final TreeMap<String, TenantId> idsByName = new TreeMap<>();
     /** By machine, then name: of the servers that run, once each has said whose it is. */
     private final TreeMap<String, TreeMap<String, TenantId>> idsByMachine = new TreeMap<>();
@@ -70,7 +71,8 @@ public final class TenantIsolation {
      *
      * @param isOurs whether a machine is one of the cluster's
      */
-    public TenantIsolation(Predicate<String> isOurs) {
+    public TenantIsolation(Predicate<String> isOurs, ReaderTenants readers) {
+        this.readers = readers;
         this.isOurs = isOurs;
     }
 
@@ -170,7 +172,9 @@ public final class TenantIsolation {
                     delivery.actor() + " of " + tenant + " was given work of " + flow.tenant());
         }
         for (Span span : flow.spec().spans()) {
-            if (!tenant.isSystem() && !keysOf(tenant).contain(span)) {
+            if (!tenant.isSystem()
+                    && !keysOf(tenant).contain(span)
+                    && !readers.maySee(tenant, span)) {
                 throw new InvariantViolation(delivery.actor() + " of " + tenant
                         + " was given work on " + KeyPrinter.print(span));
             }
@@ -189,6 +193,7 @@ public final class TenantIsolation {
             if (!allowed.own().contains(request.span())
                     && !allowed.spanConfigs().contains(request.span())
                     && !isSpanConfigLookup(request)
+                    && !readers.mayAsk(batch.tenant(), request)
                     && !(request.isRead() && allowed.contain(request.span()))) {
                 throw new InvariantViolation(batch.tenant() + " reached " + delivery.actor()
                         + " on " + delivery.host() + " for " + KeyPrinter.print(request.span())
@@ -223,14 +228,16 @@ public final class TenantIsolation {
         }
     }
 
-    private static void checkRows(
+    private void checkRows(
             TenantId tenant,
             Keys allowed,
             List<KvResponse.Row> rows,
             TraceEvent.Delivery delivery) {
         for (int i = 0; i < rows.size(); i++) {
             Key key = rows.get(i).key();
-            if (!allowed.contain(key) && !addressesSpanConfigs(allowed, rows.get(i))) {
+            if (!allowed.contain(key)
+                    && !addressesSpanConfigs(allowed, rows.get(i))
+                    && !readers.maySee(tenant, Span.of(key))) {
                 throw new InvariantViolation(delivery.actor() + " of " + tenant + " was told of "
                         + KeyPrinter.print(key));
             }

@@ -25,6 +25,7 @@ import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.flow.FlowProtocol;
+import io.biplane.testbed.invariant.ReaderTenants;
 import io.biplane.testbed.invariant.TenantIsolation;
 
 import org.junit.jupiter.api.Test;
@@ -363,7 +364,7 @@ class FlowsTest {
             ActorRef<FlowProtocol.ToGateway> client = test.client("c1").ref();
             TenantId main = new TenantId(3);
             TenantId other = new TenantId(4);
-            TenantIsolation isolation = new TenantIsolation(host -> true);
+            TenantIsolation isolation = new TenantIsolation(host -> true, new ReaderTenants());
             isolation.onEvent(new TraceEvent.StateChanged(
                     1, "n1", new SqlServerChange.TenantStarted(main, "main", new NodeId(1))));
             // That a server of the name has stopped elsewhere leaves this one watched.
