@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,9 +34,33 @@ class ReadmeTest {
                 .replace(folder + "/", "")
                 .replaceAll("\\b(build|trace) \\S+", "$1 …")
                 .replaceAll("in \\S+ wall", "in … wall");
-        String shown = block(readme, COMMAND);
+        assertShown(readme, COMMAND, printed);
+    }
+
+    @Test
+    @Tag("slow")
+    void the_second_example_is_the_bundled_failover(@TempDir Path folder) throws IOException {
+        String readme = Files.readString(README);
+        String file = "scenarios/replication/failover.yaml";
+        Session session =
+                new Session().with("BIPLANE_OUT", folder.toString()).with("LANG", "C.UTF-8");
+
+        assertThat(session.run("run", "../../" + file)).as(session.err()).isZero();
+
+        String command = "$ ./biplane run " + file + "\n";
+        String out = session.out();
+        String printed = "…\n"
+                + out.substring(out.indexOf("\n\n") + 2, out.indexOf("\n  █ CLIENTS")) + "…\n";
+        assertShown(readme, command, printed);
+        assertThat(Files.readString(Path.of("../..", file)))
+                .endsWith(scenario(readme.substring(readme.indexOf("## Rehearse a failover"))));
+    }
+
+    private static void assertShown(String readme, String command, String printed)
+            throws IOException {
+        String shown = block(readme, command);
         if (Boolean.getBoolean("golden.rewrite")) {
-            Golden.check(README, readme.replace(COMMAND + shown, COMMAND + printed));
+            Golden.check(README, readme.replace(command + shown, command + printed));
         }
         assertThat(masked(shown))
                 .as("the sample output of README.md; refresh it with -Dgolden.rewrite=true")

@@ -80,6 +80,7 @@ final class AdminVerbs {
         table.add(AdminVerb.Sql.class, this::sql);
         table.add(AdminVerb.Split.class, this::split);
         new BackupVerbs(world, waiting).addTo(table);
+        new StreamVerbs(world, waiting).addTo(table);
         table.add(AdminVerb.TransferLease.class, this::transferLease);
         table.add(AdminVerb.TransferLeadership.class, this::transferLeadership);
     }

@@ -21,6 +21,11 @@ final class Conditions {
         this.recorder = recorder;
     }
 
+    /** Calls a listener when a stream enters a phase, which may be over before the next poll. */
+    void onStreamPhase(Runnable listener) {
+        world.streams().watch().onStatus(listener);
+    }
+
     /** Whether a step's condition holds now. */
     boolean holds(String step, Condition condition) {
         if (condition instanceof Condition.Event event) {
@@ -33,6 +38,9 @@ final class Conditions {
                     .version()
                     .map(version -> cluster.activeVersion(name).isAtLeast(version))
                     .orElseGet(() -> recorder.isFinalized(cluster.fullName(name)));
+        }
+        if (condition instanceof Condition.OfStream phase) {
+            return world.streams().hasEntered(phase.stream(), phase.phase());
         }
         if (condition instanceof Condition.AllBinaries binaries) {
             List<SimNode> running = world.clusters().nodes().stream()

@@ -52,7 +52,7 @@ public final class LiveRun implements AutoCloseable {
                 scenario,
                 world.clusters(),
                 world.loads()::gatewayOf,
-                world.jobs()::coordinator,
+                world::coordinator,
                 simulation()::random);
         this.executor = new VerbExecutor(world, new Waiting(simulation()), targets);
     }
@@ -97,6 +97,7 @@ public final class LiveRun implements AutoCloseable {
                 window -> health.atEndOf(window, voters::changedAtNanos));
         timeline.start();
         world.loads().start();
+        world.streams().start(observer::note);
         for (LoadSpec load : scenario.loads()) {
             // The cluster goes on, and would seem to feel nothing of later faults.
             long untilNanos = load.arrivals().untilNanos();

@@ -62,6 +62,7 @@ public final class LoadChecks {
                     EFFECTIVE_SETTINGS,
                     ZONES_OBEYED,
                     RESTORES_EQUAL,
+                    STANDBY_EQUAL,
                     VERSION_ORDER ->
                 throw new IllegalArgumentException("not a check of a history: " + check.kind());
         };

@@ -56,7 +56,7 @@ final class TargetResolver {
      * Over all clusters of a scenario.
      *
      * @param gatewayOf node of a client's session by the client's name; empty text when unknown
-     * @param coordinatorOf node that runs a job of a type
+     * @param coordinatorOf node that runs a job, as {@code coordinator(…)} names it
      * @param streams random numbers by the stream's name
      */
     TargetResolver(
@@ -278,7 +278,7 @@ final class TargetResolver {
             return node.isEmpty() ? List.of() : List.of(node);
         }
         if (target instanceof Target.Coordinator coordinator) {
-            return coordinatorOf.apply(coordinator.job().name()).stream().toList();
+            return coordinatorOf.apply(coordinator.job()).stream().toList();
         }
         if (target instanceof Target.Clients clients) {
             return List.of(Loads.hostOf(clients.load()));

@@ -109,6 +109,7 @@ final class Timeline {
         this.observer = observer;
         this.zeroNanos = zeroNanos;
         timeline.forEach(step -> steps.add(new StepState(step)));
+        conditions.onStreamPhase(this::fireWhatHolds);
     }
 
     /** Arms every trigger. */
@@ -339,6 +340,13 @@ final class Timeline {
     }
 
     private void poll() {
+        if (fireWhatHolds() && !isOver) {
+            simulation.after(POLL_NANOS, this::poll);
+        }
+    }
+
+    /** Returns whether a step still waits for its condition. */
+    private boolean fireWhatHolds() {
         boolean waiting = false;
         for (StepState state : steps) {
             if (!state.triggered && state.step.trigger() instanceof StepTrigger.When when) {
@@ -350,9 +358,7 @@ final class Timeline {
                 }
             }
         }
-        if (waiting && !isOver) {
-            simulation.after(POLL_NANOS, this::poll);
-        }
+        return waiting;
     }
 
     private void fire(StepState state) {

@@ -20,9 +20,11 @@ import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.RangeRef;
+import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.settings.registry.SettingAssignment;
+import io.biplane.settings.registry.SettingNames;
 import io.biplane.testbed.client.LoadConfig;
 import io.biplane.testbed.client.Schedule;
 import io.biplane.testbed.client.Selection;
@@ -206,6 +208,7 @@ public final class Translation {
         return verb instanceof AdminVerb.Sql
                         || verb instanceof AdminVerb.Backup
                         || verb instanceof AdminVerb.Restore
+                        || verb instanceof StreamVerb
                 ? Subject.VIRTUAL_CLUSTER
                 : Subject.NODE;
     }
@@ -320,7 +323,7 @@ public final class Translation {
                 spec.version(),
                 spec.virtualized(),
                 virtualClusters,
-                assignments(spec.settings()),
+                systemSettings(scenario, spec),
                 new ClusterConfig.Storage(
                         spec.storage().replicationFactor(),
                         engine,
@@ -328,6 +331,16 @@ public final class Translation {
                         scenario.environment().timings(),
                         pins(scenario, spec),
                         scenario.environment().processes().start()));
+    }
+
+    /** The file's own settings come last, so that they win. */
+    private static List<SettingAssignment> systemSettings(Scenario scenario, ClusterSpec spec) {
+        List<SettingAssignment> settings = new ArrayList<>();
+        if (scenario.streams().stream().anyMatch(stream -> stream.touches(spec.name()))) {
+            settings.add(new SettingAssignment(SettingNames.RANGEFEED, "true"));
+        }
+        settings.addAll(assignments(spec.settings()));
+        return settings;
     }
 
     /** One at least, unless its id would be the next load's: nobody makes it. */

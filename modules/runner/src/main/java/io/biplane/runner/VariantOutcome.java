@@ -11,6 +11,7 @@ import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.api.VariantResult.AfterFaults;
 import io.biplane.runner.expect.LoadMeasures;
+import io.biplane.runner.expect.StreamMeasures;
 import io.biplane.runner.expect.ThresholdEvaluator;
 import io.biplane.runner.expect.UnansweredLoads;
 import io.biplane.runner.expect.UnmetOverrides;
@@ -18,6 +19,7 @@ import io.biplane.runner.expect.WarmUps;
 import io.biplane.runner.expect.WatchedChecks;
 import io.biplane.runner.expect.Windows;
 import io.biplane.runner.own.WrongStatements;
+import io.biplane.runner.replication.Rehearsal;
 import io.biplane.runner.swarm.Disturbances;
 import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.expect.Check;
@@ -120,7 +122,12 @@ final class VariantOutcome {
             List<Tick> ticks,
             List<Lane> lanes,
             MessageLog messages,
-            Optional<Explainer> explainer) {}
+            Optional<Explainer> explainer,
+            Rehearsal.Results streams) {
+        StreamMeasures streamMeasures() {
+            return new StreamMeasures(streams.courses());
+        }
+    }
 
     VariantResult result(Seen seen, boolean interrupted) {
         List<CheckResult> checks = new ArrayList<>();
@@ -147,7 +154,7 @@ final class VariantOutcome {
                     .forEach(step -> checks.add(notAsWritten(step)));
         }
         markCalms();
-        List<ThresholdResult> thresholds = thresholds(interrupted);
+        List<ThresholdResult> thresholds = thresholds(seen, interrupted);
         List<String> notes = new ArrayList<>(isSafetyOnly ? List.of() : timeline.neverFired());
         if (!interrupted) {
             if (!isSafetyOnly) {
@@ -164,7 +171,7 @@ final class VariantOutcome {
         return result(
                 seen,
                 verdict(checks, thresholds, notes, interrupted),
-                new VariantResult.Findings(checks, thresholds, measures(), notes, steps));
+                new VariantResult.Findings(checks, thresholds, measures(seen), notes, steps));
     }
 
     /**
@@ -183,15 +190,18 @@ final class VariantOutcome {
         return result(
                 seen,
                 RunVerdict.FAILED,
-                new VariantResult.Findings(List.of(cause), List.of(), measures(), notes, begun));
+                new VariantResult.Findings(
+                        List.of(cause), List.of(), measures(seen), notes, begun));
     }
 
-    private List<Measure> measures() {
-        return LoadMeasures.ofRun(
+    private List<Measure> measures(Seen seen) {
+        List<Measure> measures = new ArrayList<>(seen.streamMeasures().ofRun(endNanos));
+        measures.addAll(LoadMeasures.ofRun(
                 scenario,
                 loads.samples(),
                 kind -> recorder.countBetween(kind, 0, endNanos),
-                endNanos);
+                endNanos));
+        return measures;
     }
 
     private void markCalms() {
@@ -238,6 +248,7 @@ final class VariantOutcome {
                 recorder.uses(endNanos),
                 recorder.changesSeen(down, ChangeKinds.OF_FAULTS, markNanos, endNanos),
                 byWord(seen.world().simulation().buggified()),
+                seen.streams().courses(),
                 past);
     }
 
@@ -413,14 +424,14 @@ final class VariantOutcome {
             case EFFECTIVE_SETTINGS -> effectiveSettings(world);
             case VERSION_ORDER -> versionOrder(world);
             case RESTORES_EQUAL -> world.restores().orElseThrow().finding(this::sinceZero);
+            case STANDBY_EQUAL -> seen.streams().standbyEqual();
+            case NO_LOST_WRITES ->
+                seen.streamMeasures()
+                        .lostWrites(check.load().orElseThrow(), loads.history().events())
+                        .orElseGet(() -> history(check));
             case ZONES_OBEYED -> WatchedChecks.ofEach(clusters, cluster -> zones(cluster, seen));
-            case NO_LOST_WRITES,
-                    LINEARIZABLE,
-                    SERIALIZABLE,
-                    SPAN_COUNTS,
-                    BANK_TOTAL,
-                    ROWS_CONSISTENT,
-                    OWN -> history(check);
+            case LINEARIZABLE, SERIALIZABLE, SPAN_COUNTS, BANK_TOTAL, ROWS_CONSISTENT, OWN ->
+                history(check);
         };
     }
 
@@ -482,7 +493,7 @@ final class VariantOutcome {
      * Who leads a run may go on behind its horizon, where clients have stopped: no bound means
      * that.
      */
-    private List<ThresholdResult> thresholds(boolean interrupted) {
+    private List<ThresholdResult> thresholds(Seen seen, boolean interrupted) {
         long untilNanos = Math.min(endNanos, scenario.horizonNanos());
         List<FaultWindow> fired =
                 faults.stream().filter(fault -> fault.fromNanos() <= untilNanos).toList();
@@ -491,6 +502,7 @@ final class VariantOutcome {
                         steps,
                         loads.samples(),
                         recorder::countBetween,
+                        seen.streamMeasures(),
                         new Windows(scenario, fired, warmUps, untilNanos))
                 .evaluate(scenario.thresholds()).stream()
                         .map(bound -> interrupted && bound.untilNanos() >= untilNanos

@@ -234,6 +234,7 @@ final class VariantRun implements AutoCloseable {
         VerbExecutor executor = new VerbExecutor(world, new Waiting(simulation()), targets);
         Timeline timeline = timeline(executor, targets, zero);
         stop.attempt(loads::start);
+        world.streams().start(observer::note);
         Driven driven = new Driven(zero, timeline, targets, executor);
         stop.attempt(() -> driver.drive(driven));
         long ended = driven.end();
@@ -262,8 +263,14 @@ final class VariantRun implements AutoCloseable {
         Optional<Explainer> explainer = recording.isKept()
                 ? Optional.of(explainer(targets, reasons, ended))
                 : Optional.empty();
-        VariantOutcome.Seen seen =
-                new VariantOutcome.Seen(world, targets::nameOf, ticks, lanes, kept, explainer);
+        VariantOutcome.Seen seen = new VariantOutcome.Seen(
+                world,
+                targets::nameOf,
+                ticks,
+                lanes,
+                kept,
+                explainer,
+                world.streams().results(ended));
         return stop.crash()
                 .map(crash -> outcome.stopped(
                         seen, EarlyEnds.check(scenario, crash, world.clusters(), targets::nameOf)))
@@ -318,7 +325,7 @@ final class VariantRun implements AutoCloseable {
                 scenario,
                 world.clusters(),
                 loads::gatewayOf,
-                world.jobs()::coordinator,
+                world::coordinator,
                 simulation()::random);
     }
 

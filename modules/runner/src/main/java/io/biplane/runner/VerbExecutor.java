@@ -181,7 +181,7 @@ final class VerbExecutor {
         this.waiting = waiting;
         this.targets = targets;
         this.remedies = new PendingRemedies(world.scenario());
-        this.effects = new StepEffects(world.clusters(), world.scenario().loads(), targets::range);
+        this.effects = new StepEffects(world.clusters(), world.scenario(), targets::range);
         Faults faults = new Faults(world.simulation());
         this.guard = new BudgetGuard(
                 world.scenario(),

@@ -13,6 +13,7 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.budget.Convergence;
+import io.biplane.runner.replication.Rehearsal;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
@@ -23,6 +24,7 @@ import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ObjectStoreSpec;
 import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.testbed.backup.JobWatch;
@@ -43,6 +45,7 @@ import io.biplane.testbed.wire.ClusterWire;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -83,6 +86,7 @@ final class World {
 
     private final Loads loads;
     private final JobWatch jobs;
+    private final Rehearsal streams;
 
     /** Present if the scenario asks for {@code restores_equal}. */
     private final Optional<RestoreCheck> restores;
@@ -141,12 +145,14 @@ final class World {
                 .filter(check -> check.kind() == Check.Kind.RESTORES_EQUAL)
                 .findFirst()
                 .map(check -> new RestoreCheck(clusters, simulation));
+        this.streams =
+                new Rehearsal(scenario, clusters, simulation, client -> loads().gatewayOf(client));
         this.loads = new Loads(
                 clusters,
                 LinkSpec.of(links.clients()).withLoss(0),
                 balancing(scenario.environment().processes().balancer()),
                 this::isSecure,
-                listener);
+                streams.listener(listener));
         scenario.loads().forEach(load -> loads.add(Translation.load(load)));
     }
 
@@ -172,6 +178,7 @@ final class World {
             ZoneSetUp.run(
                     scenario.clusters().get(i).storage().zones(), clusters.all().get(i));
         }
+        streams.setUp();
     }
 
     /** Compares ranges with their zones now, if the scenario asks for {@code zones_obeyed}. */
@@ -412,6 +419,17 @@ final class World {
 
     private boolean isSecure(SimCluster cluster) {
         return scenario.clusters().get(clusters.all().indexOf(cluster)).secure();
+    }
+
+    Rehearsal streams() {
+        return streams;
+    }
+
+    /** The node that runs the newest job of a type, or the ingestion job of a stream. */
+    Optional<String> coordinator(String job) {
+        return Target.Coordinator.JOB_TYPES.contains(job)
+                ? jobs.coordinator(job.toUpperCase(Locale.ROOT))
+                : streams.watch().leg(job).flatMap(leg -> jobs.coordinator(leg.job()));
     }
 
     JobWatch jobs() {

@@ -10,6 +10,7 @@ import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
+import io.biplane.scenario.expect.StreamMetric;
 import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
@@ -111,9 +112,14 @@ class GoldenRunsCoverageTest {
                 "measure/", Stream.of("duration"), (word, file) -> isHeldAndBroken(file, word));
         assertCovered(
                 "measure/", Stream.of("count"), (word, file) -> isHeldAndBroken(file, "count\\("));
+        assertCovered(
+                "measure/",
+                Stream.of("of_stream"),
+                (word, file) -> Arrays.stream(StreamMetric.values())
+                        .allMatch(metric -> isHeldAndBroken(file, "dr\\." + metric.word() + " ")));
         assertThat(Metric.class.getPermittedSubclasses())
-                .as("kinds of measures: of a load, of events, of a step")
-                .hasSize(3);
+                .as("kinds of measures: of a load, of a stream, of events, of a step")
+                .hasSize(4);
     }
 
     @Test
@@ -184,7 +190,9 @@ class GoldenRunsCoverageTest {
         assertCovered(
                 "when/",
                 others(Condition.class, Condition.Node.class),
-                (word, file) -> fires.test(file) && file.scenarioText().contains(word + "("));
+                (word, file) -> fires.test(file)
+                        && file.scenarioText()
+                                .contains(word.equals("of_stream") ? "when: dr." : word + "("));
     }
 
     @Test

@@ -97,6 +97,7 @@ record Property(String group, String name, Pattern failure) {
                     VERSION_ORDER,
                     ZONES_OBEYED,
                     RESTORES_EQUAL,
+                    STANDBY_EQUAL,
                     NO_LOST_WRITES,
                     LINEARIZABLE,
                     SERIALIZABLE,

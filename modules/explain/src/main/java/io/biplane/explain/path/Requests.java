@@ -39,7 +39,8 @@ final class Requests {
      */
     private final Map<String, Map<Object, Way>> ways = new LinkedHashMap<>();
 
-    private final Map<String, Sent> sent = new LinkedHashMap<>();
+    /** By client, oldest first. */
+    private final Map<String, List<Sent>> sent = new LinkedHashMap<>();
 
     /** By client. */
     private final Map<String, Newest> newest = new LinkedHashMap<>();
@@ -59,12 +60,11 @@ final class Requests {
     private record Newest(long requestId, boolean isGivenUp) {}
 
     /**
-     * What a client has asked of its cluster.
+     * A request of a client.
      *
-     * @param ids its requests, oldest first
-     * @param ways those of its cluster
+     * @param host a machine of the cluster that it went to; a failover moves a client to another
      */
-    private record Sent(List<Object> ids, Map<Object, Way> ways) {}
+    private record Sent(Object id, String host) {}
 
     /** A batch's part at one range. */
     private record Part(Object batch, RangeId range) {
@@ -265,11 +265,13 @@ final class Requests {
         Map<Object, Way> known = waysBeside(mark.host());
         Way before = known.put(id, way);
         if (before != null) {
-            sent.get(before.client()).ids().remove(id);
+            sent.get(before.client())
+                    .removeIf(old -> old.id().equals(id)
+                            && SimClusters.nameIn(old.host())
+                                    .equals(SimClusters.nameIn(mark.host())));
         }
-        sent.computeIfAbsent(way.client(), client -> new Sent(new ArrayList<>(), known))
-                .ids()
-                .add(id);
+        sent.computeIfAbsent(way.client(), client -> new ArrayList<>())
+                .add(new Sent(id, mark.host()));
     }
 
     // ------------------------------------------------------------------ latches
@@ -331,30 +333,30 @@ final class Requests {
 
     /** The transactions whose batches a client's operation has sent. */
     List<TxnId> transactions(String client) {
-        Sent asked = sent.get(client);
-        return asked == null
-                ? List.of()
-                : asked.ids().stream()
-                        .filter(TxnId.class::isInstance)
-                        .map(TxnId.class::cast)
-                        .toList();
+        return sent.getOrDefault(client, List.of()).stream()
+                .map(Sent::id)
+                .filter(TxnId.class::isInstance)
+                .map(TxnId.class::cast)
+                .toList();
     }
 
     /** Forgets what the client's operation has asked for, as far as it is over. */
     void ended(String client) {
-        Sent left = sent.get(client);
+        List<Sent> left = sent.get(client);
         if (left == null) {
             return;
         }
-        left.ids().removeIf(id -> {
-            boolean isOver = left.ways().get(id).isOver();
+        left.removeIf(request -> {
+            Map<Object, Way> known = waysBeside(request.host());
+            boolean isOver = known.get(request.id()).isOver();
             if (isOver) {
-                left.ways().remove(id);
+                known.remove(request.id());
             }
             return isOver;
         });
-        while (left.ids().size() > LEFT_MAX) {
-            left.ways().remove(left.ids().remove(0));
+        while (left.size() > LEFT_MAX) {
+            Sent oldest = left.remove(0);
+            waysBeside(oldest.host()).remove(oldest.id());
         }
     }
 }

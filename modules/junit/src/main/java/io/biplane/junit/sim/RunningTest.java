@@ -316,11 +316,11 @@ public final class RunningTest {
         T read() throws InvalidScenario;
     }
 
-    /** The virtual cluster that is meant when none is named. */
+    /** The virtual cluster that is meant when none is named: that of the first load's clients. */
     String mainVirtualCluster() {
         return Optional.of(run().scenario().loads())
                 .filter(loads -> !loads.isEmpty())
-                .map(loads -> loads.get(0).virtualCluster())
+                .map(loads -> run().loads().load(loads.get(0).name()).virtualCluster())
                 .orElseGet(this::system);
     }
 

@@ -403,7 +403,8 @@ public final class Simulation implements AutoCloseable {
         return loop;
     }
 
-    long wallEpochNanos() {
+    /** What a true clock shows at virtual instant 0, in nanoseconds since 1970. */
+    public long wallEpochNanos() {
         return wallEpochNanos;
     }
 

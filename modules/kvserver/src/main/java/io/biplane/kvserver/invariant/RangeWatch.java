@@ -54,6 +54,9 @@ final class RangeWatch {
     /** Highest index of a write whose client was told that it took effect. */
     long acknowledgedIndex;
 
+    /** Highest index of an effective command that any replica has applied. */
+    long effectiveIndex;
+
     void sees(RangeDescriptor seen) {
         if (descriptor.isEmpty() || seen.generation() > descriptor.get().generation()) {
             descriptor = Optional.of(seen);

@@ -27,12 +27,14 @@ import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
 import io.biplane.storage.engine.Version;
+import io.biplane.storage.engine.WriteBatch;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -64,6 +66,8 @@ public final class SimulationInvariants implements ReplicaObserver {
     private final TreeMap<Key, RangeId> rightHalves = new TreeMap<>();
 
     private final SupportIsKept support = new SupportIsKept();
+
+    private Consumer<WriteBatch> onCommit = batch -> {};
 
     private long checkCount;
 
@@ -276,6 +280,10 @@ public final class SimulationInvariants implements ReplicaObserver {
         watch.closed
                 .lateWrite(entry.entry().index(), command)
                 .ifPresent(late -> writesLate(range, watch, node, late));
+        if (entry.entry().index() > watch.effectiveIndex) {
+            watch.effectiveIndex = entry.entry().index();
+            onCommit.accept(command.batch());
+        }
         if (command.trigger() instanceof Trigger.NewDescriptor change) {
             watch.sees(change.descriptor());
             watch.reconfigured.add(command.leaseSequence());
@@ -560,6 +568,11 @@ public final class SimulationInvariants implements ReplicaObserver {
         return ranges.values().stream()
                 .flatMap(watch -> watch.probes.values().stream())
                 .anyMatch(probe -> clocks.isBeyond(probe.now()));
+    }
+
+    /** Sets the listener that gets each command's batch once, when the first replica applies it. */
+    public void onCommit(Consumer<WriteBatch> listener) {
+        onCommit = listener;
     }
 
     /** What the replicas hold. */

@@ -177,9 +177,11 @@ public final class LiveConsole implements RunObserver {
                 cluster.founders().size() + " nodes"
                         + (spare == 0 ? "" : " and " + spare + " spare"),
                 "v" + cluster.version(),
-                cluster.virtualClusters().stream()
-                        .map(VirtualClusterSpec::name)
-                        .collect(Collectors.joining(",", "virtual clusters ", "")));
+                cluster.virtualClusters().isEmpty()
+                        ? "no virtual clusters"
+                        : cluster.virtualClusters().stream()
+                                .map(VirtualClusterSpec::name)
+                                .collect(Collectors.joining(",", "virtual clusters ", "")));
     }
 
     private static String describe(LoadSpec load) {

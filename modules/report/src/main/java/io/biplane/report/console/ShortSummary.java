@@ -4,6 +4,7 @@ import io.biplane.report.outline.ClientFigures;
 import io.biplane.report.outline.Durations;
 import io.biplane.report.outline.Headline;
 import io.biplane.report.outline.StepPhrase;
+import io.biplane.report.outline.StreamWords;
 import io.biplane.report.outline.Unmet;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
@@ -62,6 +63,7 @@ public final class ShortSummary {
                 Screen.wrap(style.plain(Headline.of(result)), Screen.COLUMNS, HEADLINE_LINES_MAX));
         List<Screen.Block> blocks = List.of(
                 summary.steps(),
+                summary.streams(),
                 summary.clients(),
                 summary.trouble(),
                 summary.notes(),
@@ -100,6 +102,17 @@ public final class ShortSummary {
                         .collect(Collectors.joining(", "));
         String at = Rows.format("%7s  ", Rows.time(first.fromNanos()));
         return entry(at, at.length(), first.label() + (text.isEmpty() ? "" : ": " + text), 2);
+    }
+
+    private Screen.Block streams() {
+        List<List<String>> entries = new ArrayList<>();
+        for (VariantResult variant : result.variants()) {
+            variant.course()
+                    .streams()
+                    .forEach(stream -> StreamWords.of(stream)
+                            .forEach(text -> entries.add(entry(prefix(variant) + text))));
+        }
+        return new Screen.Block("REPLICATION", List.of(), entries, 4);
     }
 
     private Screen.Block clients() {

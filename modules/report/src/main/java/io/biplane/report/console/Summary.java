@@ -1,6 +1,7 @@
 package io.biplane.report.console;
 
 import io.biplane.checker.history.Visible;
+import io.biplane.report.outline.StreamWords;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.StepOutcome;
@@ -77,6 +78,7 @@ public final class Summary {
             } else {
                 errors(variant.errorsBesideBounds());
             }
+            streams(variant);
             checks(variant);
             thresholds(variant);
             steps(variant);
@@ -130,6 +132,16 @@ public final class Summary {
                 + (hasTrace ? run + trace : Screen.clip(run, free)));
         report.ifPresent(path -> line("  report  " + path));
         line("  replay  " + replay);
+    }
+
+    private void streams(VariantResult variant) {
+        if (!variant.course().streams().isEmpty()) {
+            block("REPLICATION");
+            variant.course()
+                    .streams()
+                    .forEach(stream -> StreamWords.of(stream)
+                            .forEach(text -> line("    " + style.plain(text))));
+        }
     }
 
     private void totals(VariantResult variant) {

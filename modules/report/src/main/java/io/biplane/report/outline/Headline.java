@@ -42,7 +42,18 @@ public final class Headline {
             return "The run ended before the cluster was set up.";
         }
         Headline headline = new Headline(result);
-        return headline.step() + headline.errors() + "." + headline.peak();
+        return headline.step() + headline.errors() + "."
+                + headline.failover().orElseGet(headline::peak);
+    }
+
+    /**
+     * A failover's loss and wait matter more than a latency. Variants have theirs below the
+     * headline.
+     */
+    private Optional<String> failover() {
+        return result.variants().size() == 1
+                ? StreamWords.headline(result.variants().get(0)).map(text -> " " + text)
+                : Optional.empty();
     }
 
     private String step() {

@@ -1,6 +1,7 @@
 package io.biplane.report.page;
 
 import io.biplane.report.picture.ComparePicture;
+import io.biplane.report.picture.LagPicture;
 import io.biplane.report.picture.LanePicture;
 import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.RatePicture;
@@ -13,6 +14,7 @@ import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.Lane;
+import io.biplane.testbed.result.StreamCourse;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,6 +48,13 @@ public final class PictureFiles implements ReportWriter {
                     "ranges",
                     suffix,
                     LanePicture.draw("Leases over virtual time", leases, variant, axis));
+            for (StreamCourse stream : variant.course().streams()) {
+                file(
+                        folder,
+                        "lag-" + stream.name(),
+                        suffix,
+                        LagPicture.draw(variant, stream, axis));
+            }
             file(folder, "messages", suffix, MessagePicture.draw(variant));
         }
     }

@@ -1,14 +1,17 @@
 package io.biplane.report.page;
 
 import io.biplane.report.outline.Headline;
+import io.biplane.report.outline.StreamWords;
 import io.biplane.report.outline.Unmet;
 import io.biplane.report.picture.ComparePicture;
+import io.biplane.report.picture.LagPicture;
 import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Svg;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.StreamCourse;
 
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +31,7 @@ final class ReportPage {
         verdict();
         Glance.write(result, html);
         latency();
+        streams();
         stories();
         NextSteps.write(result, html);
         html.heading("phases", "Latency and errors per phase");
@@ -53,6 +57,24 @@ final class ReportPage {
                     axis -> variants.size() > 1
                             ? ComparePicture.draw(variants, axis)
                             : LatencyPicture.draw(variants.get(0), variants, axis));
+        }
+    }
+
+    private void streams() {
+        if (!result.header().first().streams().isEmpty()) {
+            html.heading("replication", "Replication");
+        }
+        for (VariantResult variant : result.variants()) {
+            for (StreamCourse stream : variant.course().streams()) {
+                if (!variant.variant().label().isEmpty()) {
+                    html.element("h3", "", variant.variant().label());
+                }
+                StreamWords.of(stream)
+                        .forEach(text -> html.element("p", "", text).raw("\n"));
+                html.fittedChart(
+                        TimeAxis.of(result.variants()),
+                        axis -> LagPicture.draw(variant, stream, axis));
+            }
         }
     }
 

@@ -59,7 +59,7 @@ public final class RatePicture extends OperationPanels {
     }
 
     /** The next of 1, 2, 5, 10, 20 … */
-    private static double roundUp(long most) {
+    static long roundUp(long most) {
         long step = 1;
         while (true) {
             for (long factor : new long[] {1, 2, 5}) {

@@ -17,6 +17,7 @@ import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Series;
+import io.biplane.testbed.result.StreamCourse;
 import io.biplane.testbed.result.Tick;
 
 import java.util.ArrayList;
@@ -309,6 +310,7 @@ public record VariantResult(
      *     {@code from}, behind its mark
      * @param buggified how often each point of {@code buggify} that was active has fired, by its
      *     word
+     * @param streams one for each replication stream, in file order
      * @param past what of the run no search counts as tried
      */
     public record Course(
@@ -318,6 +320,7 @@ public record VariantResult(
             List<MachineUse> uses,
             ChangesSeen changes,
             Map<String, Long> buggified,
+            List<StreamCourse> streams,
             Past past) {
         /** Of a run in which nothing happened. */
         public static final Course NONE = new Course(
@@ -330,13 +333,14 @@ public record VariantResult(
 
         public Course {
             faults = List.copyOf(faults);
+            streams = List.copyOf(streams);
             lanes = List.copyOf(lanes);
             series = List.copyOf(series);
             uses = List.copyOf(uses);
             buggified = Collections.unmodifiableMap(new TreeMap<>(buggified));
         }
 
-        /** Of a run that has no past. */
+        /** Of a run that has no streams and no past. */
         public Course(
                 List<FaultWindow> faults,
                 List<Lane> lanes,
@@ -344,7 +348,7 @@ public record VariantResult(
                 List<MachineUse> uses,
                 ChangesSeen changes,
                 Map<String, Long> buggified) {
-            this(faults, lanes, series, uses, changes, buggified, Past.NONE);
+            this(faults, lanes, series, uses, changes, buggified, List.of(), Past.NONE);
         }
     }
 

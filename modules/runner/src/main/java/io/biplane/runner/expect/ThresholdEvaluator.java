@@ -39,6 +39,7 @@ public final class ThresholdEvaluator {
     private final List<StepOutcome> steps;
     private final List<Samples> loads;
     private final EventCounts events;
+    private final StreamMeasures streams;
 
     private final long endNanos;
 
@@ -54,7 +55,9 @@ public final class ThresholdEvaluator {
             List<StepOutcome> steps,
             List<Samples> loads,
             EventCounts events,
+            StreamMeasures streams,
             Windows windows) {
+        this.streams = streams;
         this.scenario = scenario;
         this.windows = windows;
         this.steps = List.copyOf(steps);
@@ -226,6 +229,9 @@ public final class ThresholdEvaluator {
     private Optional<String> doubt(
             Threshold threshold, Windows.Named named, double value, OptionalDouble compared) {
         Bound bound = threshold.bound();
+        if (threshold.metric() instanceof Metric.OfStream metric) {
+            return streams.doubt(metric, named.window());
+        }
         return cutShort(threshold, named)
                 .or(() -> doubts(threshold, named.window())
                         .filter(doubts -> value > 0 && compared.isPresent())
@@ -264,7 +270,9 @@ public final class ThresholdEvaluator {
 
     private static String whyUnmeasured(Threshold threshold, Samples.Window window) {
         if (window.fromNanos() < window.untilNanos()) {
-            return "no operations";
+            return threshold.metric() instanceof Metric.OfStream metric
+                    ? StreamMeasures.whyUnmeasured(metric)
+                    : "no operations";
         }
         return threshold.scope().window() instanceof Scope.Before
                 ? IN_WARM_UP
@@ -382,6 +390,9 @@ public final class ThresholdEvaluator {
             long late = counted.stateChange().equals(Coverage.Word.DRAINED.stateChange()) ? 1 : 0;
             return OptionalDouble.of(events.between(
                     counted.stateChange(), window.fromNanos() + late, window.untilNanos() + late));
+        }
+        if (metric instanceof Metric.OfStream ofStream) {
+            return streams.value(ofStream, window);
         }
         if (metric instanceof Metric.StepDuration) {
             return windows.faultsOf(named.step()).stream()

@@ -5,6 +5,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.MachineFault;
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
 public final class StepEffects {
     private final SimClusters clusters;
     private final List<LoadSpec> loads;
+    private final boolean hasStreams;
     private final Function<RangeRef, Optional<PlacedRange>> ranges;
 
     /**
@@ -48,10 +50,11 @@ public final class StepEffects {
      */
     public StepEffects(
             SimClusters clusters,
-            List<LoadSpec> loads,
+            Scenario scenario,
             Function<RangeRef, Optional<PlacedRange>> ranges) {
         this.clusters = clusters;
-        this.loads = List.copyOf(loads);
+        this.loads = scenario.loads();
+        this.hasStreams = !scenario.streams().isEmpty();
         this.ranges = ranges;
     }
 
@@ -198,9 +201,10 @@ public final class StepEffects {
         }
         if (names.size() > 1 && names.stream().allMatch(List::isEmpty)) {
             reasons.add("no side has a node, and clients talk to nodes alone");
-        } else if (names.stream().filter(side -> !side.isEmpty()).count() == 1) {
+        } else if (areIndependent()
+                && names.stream().filter(side -> !side.isEmpty()).count() == 1) {
             reasons.addAll(strangers(sides, names));
-        } else if (sides.size() > 1 && areStrangers(sides)) {
+        } else if (areIndependent() && sides.size() > 1 && areStrangers(sides)) {
             reasons.add("its sides lie in different clusters, which send each other nothing");
         }
         Set<String> seen = new LinkedHashSet<>();
@@ -330,6 +334,11 @@ public final class StepEffects {
                 : facing.stream()
                         .map(load -> "the clients of " + load.name() + " talk to another cluster")
                         .toList();
+    }
+
+    /** With replication, messages cross between clusters, and a failover moves clients. */
+    private boolean areIndependent() {
+        return !hasStreams && !clusters.isolation().hasSeenReplication();
     }
 
     /** Whether no cluster has nodes or clients on two sides. */

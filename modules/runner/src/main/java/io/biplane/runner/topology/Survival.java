@@ -39,6 +39,10 @@ public final class Survival {
         List<Note> notes = new ArrayList<>();
         for (int i = 0; i < clusters.size(); i++) {
             ClusterSpec spec = scenario.clusters().get(i);
+            if (scenario.streams().stream()
+                    .anyMatch(stream -> stream.from().startsWith(spec.name() + "."))) {
+                continue; // its loss is what a standby is for
+            }
             List<RangeDescriptor> ranges = List.of();
             for (TimelineStep step : scenario.timeline()) {
                 if (nodesLost(spec, step).isEmpty()) {

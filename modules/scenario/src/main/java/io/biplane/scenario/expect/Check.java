@@ -95,6 +95,9 @@ public record Check(
         RESTORES_EQUAL(
                 false,
                 "when a restore step makes its tables visible, they and their indexes equal those of the source at the time of the latest backup step. The expected rows come from the source's stores, not from the backup"),
+        STANDBY_EQUAL(
+                false,
+                "each stream's standby has every version of the source up to its replicated time. After a failover it equals the source at the failover time, keeps no later version, and has a prefix of each session's writes. Checked in every run with streams"),
         NO_LOST_WRITES(true, "every acknowledged write of the load is read back at the end"),
         LINEARIZABLE(
                 true,

@@ -39,6 +39,19 @@ public sealed interface Metric {
         }
     }
 
+    /** Of one replication stream: {@code dr.rpo}. */
+    record OfStream(String stream, StreamMetric metric) implements Metric {
+        @Override
+        public String text() {
+            return stream + "." + metric.word();
+        }
+
+        @Override
+        public Unit unit() {
+            return metric.unit();
+        }
+    }
+
     /**
      * How often a state change was traced in the window: {@code lease_transferred},
      * {@code count(kv.redirect)}.

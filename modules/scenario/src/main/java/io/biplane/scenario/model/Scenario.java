@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param times how long the run is
  * @param clusters at least one
  * @param environment network, clocks and disks
+ * @param streams in file order
  * @param loads in file order
  * @param timeline by file order; {@code every} is already one step for each firing
  * @param expectations what has to hold for the run to pass
@@ -30,12 +31,14 @@ public record Scenario(
         RunTimes times,
         List<ClusterSpec> clusters,
         Environment environment,
+        List<StreamSpec> streams,
         List<LoadSpec> loads,
         List<TimelineStep> timeline,
         Expectations expectations,
         Omitted omitted) {
     public Scenario {
         clusters = List.copyOf(clusters);
+        streams = List.copyOf(streams);
         loads = List.copyOf(loads);
         timeline = List.copyOf(timeline);
     }

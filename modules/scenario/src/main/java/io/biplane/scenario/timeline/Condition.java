@@ -49,6 +49,15 @@ public sealed interface Condition {
         }
     }
 
+    /** A stream has entered a phase: {@code dr.initial_scan}. */
+    record OfStream(String stream, StreamPhase phase, SourcePosition position)
+            implements Condition {
+        @Override
+        public String toString() {
+            return stream + "." + phase.word();
+        }
+    }
+
     /** States a condition can name. Source of the words: docs/reference/operations.md §1. */
     enum NodeState {
         /** Its process runs and serves. */

@@ -67,19 +67,20 @@ public sealed interface Target {
         }
     }
 
-    /** The node that runs the newest unfinished job of a type: {@code coordinator(backup)}. */
-    record Coordinator(JobKind job, SourcePosition position) implements Target {
+    /**
+     * The node that runs a job: {@code coordinator(backup)}, {@code coordinator(dr)}.
+     *
+     * @param job one of {@link #JOB_TYPES} for the newest unfinished job of that type, or a
+     *     stream's name for its ingestion job
+     */
+    record Coordinator(String job, SourcePosition position) implements Target {
+        /** As SHOW JOBS names them, in lower case. */
+        public static final List<String> JOB_TYPES = List.of("backup", "migration", "restore");
+
         @Override
         public String toString() {
-            return "coordinator(" + job.name().toLowerCase(Locale.ROOT) + ")";
+            return "coordinator(" + job + ")";
         }
-    }
-
-    /** The jobs whose coordinator can be a target, named as SHOW JOBS names their types. */
-    enum JobKind {
-        BACKUP,
-        MIGRATION,
-        RESTORE
     }
 
     /** No node, but the machine of a load's clients, at one end of links: {@code clients(kv)}. */

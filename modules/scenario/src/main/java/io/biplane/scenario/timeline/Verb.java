@@ -14,6 +14,7 @@ import java.util.Optional;
 public sealed interface Verb
         permits ProcessVerb,
                 AdminVerb,
+                StreamVerb,
                 MachineFault,
                 NetworkFault,
                 ClientFault,

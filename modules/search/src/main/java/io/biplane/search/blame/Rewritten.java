@@ -283,6 +283,7 @@ record Rewritten(
                 scenario.times(),
                 scenario.clusters(),
                 scenario.environment(),
+                scenario.streams(),
                 scenario.loads(),
                 timeline,
                 scenario.expectations(),

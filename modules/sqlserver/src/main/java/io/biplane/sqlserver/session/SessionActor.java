@@ -31,6 +31,7 @@ import io.biplane.sql.session.SqlSession;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.SqlStage;
+import io.biplane.sqlserver.change.WritesCommitted;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.NodeControlPlane;
@@ -104,6 +105,9 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 context.messageAdapter(BatchAnswer.class, SessionProtocol.KvAnswered::new));
         kv.onSend(batch -> latest.ifPresent(
                 statement -> services().reached(SqlStage.BATCH, batch, statement)));
+        if (services().isMeasuring()) {
+            kv.onCommitted(at -> services().measured(new WritesCommitted(client.name(), at)));
+        }
         this.flows = new FlowGateway(
                 setup.flows(),
                 kv,

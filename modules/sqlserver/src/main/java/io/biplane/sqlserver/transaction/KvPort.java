@@ -47,6 +47,8 @@ public final class KvPort implements KvConnection {
     /** Told the id of each batch as it is sent. */
     private Consumer<TxnId> onSend = batch -> {};
 
+    private Consumer<Timestamp> onCommitted = at -> {};
+
     /**
      * What all ports of a tenant server share.
      *
@@ -78,6 +80,15 @@ public final class KvPort implements KvConnection {
     /** Has the id of each batch told from now on, as it is sent. */
     public void onSend(Consumer<TxnId> listener) {
         onSend = listener;
+    }
+
+    /** Sets the listener that gets the time of each commit that wrote something. */
+    public void onCommitted(Consumer<Timestamp> listener) {
+        onCommitted = listener;
+    }
+
+    void committed(Timestamp at) {
+        onCommitted.accept(at);
     }
 
     @Override

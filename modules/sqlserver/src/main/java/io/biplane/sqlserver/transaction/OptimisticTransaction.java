@@ -382,6 +382,7 @@ final class OptimisticTransaction implements KvTransaction {
     private CommitResult onCommitted(BatchReply reply) {
         if (reply instanceof BatchReply.Ok ok) {
             port.setup().clock().update(ok.at());
+            port.committed(ok.at());
             return new CommitResult.Committed(ok.at());
         }
         if (reply instanceof BatchReply.RefreshFailed) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Follows the jobs of all clusters by their state changes. */
 public final class JobWatch {
@@ -44,8 +45,17 @@ public final class JobWatch {
 
     /** The machine whose process runs the newest attempt of a job of that type. */
     public Optional<String> coordinator(String type) {
+        return coordinator(attempt -> attempt.type().equals(type));
+    }
+
+    /** The machine whose process runs that job. */
+    public Optional<String> coordinator(long job) {
+        return coordinator(attempt -> attempt.job() == job);
+    }
+
+    private Optional<String> coordinator(Predicate<Attempt> isMeant) {
         return running.stream()
-                .filter(attempt -> attempt.type().equals(type))
+                .filter(isMeant)
                 .filter(attempt -> attempt.host().isRunning()
                         && attempt.host().generation() == attempt.generation())
                 .reduce((older, newer) -> newer)

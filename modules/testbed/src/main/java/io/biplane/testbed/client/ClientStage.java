@@ -14,5 +14,7 @@ public enum ClientStage implements Stage {
     /** It has sent a statement; about the session's node. */
     SEND,
     /** It waits between two statements of a transaction, as its workload says. */
-    THINK
+    THINK,
+    /** It sends no new operation; about the reason. */
+    HELD
 }

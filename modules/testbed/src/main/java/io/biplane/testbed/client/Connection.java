@@ -43,11 +43,16 @@ final class Connection {
     private final ActorContext<SqlClient.Command> context;
     private final TimerScheduler<SqlClient.Command> timers;
     private final HostServices services;
-    private final ClientConfig config;
+
     private final Map<String, String> preparedBySql = new LinkedHashMap<>();
     private final ActorRef<LoadBalancer.Picked> picks;
     private final State state = new State();
     private final ReconnectPause pause;
+
+    private ClientConfig config;
+
+    /** Whether the client sends no new operation until it is moved or released. */
+    private boolean isHeld;
     /**
      * When the round trip runs out that follows a greeting; 0 outside one. The timer is set anew
      * only when it fires, which spares each round trip an event.
@@ -118,6 +123,20 @@ final class Connection {
         services.transport().onPeerLost(context.messageAdapter(PeerLost.class, Lost::new));
         this.picks = context.messageAdapter(
                 LoadBalancer.Picked.class, picked -> new Picked(picked.attempt(), picked.host()));
+    }
+
+    boolean isHeld() {
+        return isHeld;
+    }
+
+    void hold(boolean held) {
+        isHeld = held;
+    }
+
+    /** Later attempts go to another cluster. */
+    void moveTo(ClientConfig moved) {
+        config = moved;
+        isHeld = false;
     }
 
     boolean isReady() {

@@ -77,6 +77,12 @@ final class HistoryRecorder implements OperationRecorder {
         return clientsOf(load).map(Client::connection);
     }
 
+    boolean isAtRest(String load) {
+        return clientsOf(load)
+                .allMatch(client -> client.connection().isHeld()
+                        && client.waiting().get().noneMatch(Pending::wasSent));
+    }
+
     private Stream<Client> clientsOf(String load) {
         return clients.values().stream()
                 .filter(client -> client.config().load().name().equals(load));

@@ -5,18 +5,24 @@ import akka.actor.typed.ActorRef;
 import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /** A load that was begun, and the handle that ends it. Methods are control. */
 public final class Load {
     private final LoadConfig config;
     private final Samples samples;
     private final ErrorTally errors;
-    private final List<ActorRef<SqlClient.Command>> clients = new ArrayList<>();
+    /** By their numbers. */
+    private final Map<Integer, ActorRef<SqlClient.Command>> clients = new TreeMap<>();
+
+    /** Where its clients connect; a failover changes it. */
+    private String virtualCluster;
 
     Load(LoadConfig config) {
         this.config = config;
+        this.virtualCluster = config.virtualCluster();
         this.samples = new Samples(
                 config.virtualCluster(), config.name(), config.schedule().isClosedLoop());
         this.errors = new ErrorTally(config.name());
@@ -39,12 +45,12 @@ public final class Load {
 
     /** Each client gives its connection up, if it has one, and makes another. */
     public void reconnect() {
-        clients.forEach(client -> client.tell(SqlClient.Reconnect.INSTANCE));
+        tellAll(SqlClient.Reconnect.INSTANCE);
     }
 
     /** Nothing more is due; what was due may still be sent and answered. */
     public void stop() {
-        clients.forEach(client -> client.tell(SqlClient.Stop.INSTANCE));
+        tellAll(SqlClient.Stop.INSTANCE);
     }
 
     /**
@@ -53,10 +59,29 @@ public final class Load {
      * the history says so when a client hears of it.
      */
     public void end() {
-        clients.forEach(client -> client.tell(SqlClient.End.INSTANCE));
+        tellAll(SqlClient.End.INSTANCE);
     }
 
-    void add(ActorRef<SqlClient.Command> client) {
-        clients.add(client);
+    /** Where its clients connect now: {@code west.main} after a failover. */
+    public String virtualCluster() {
+        return virtualCluster;
+    }
+
+    /** Keeps its clients from sending new operations, or lets them go on. */
+    public void hold(boolean isHeld) {
+        tellAll(new SqlClient.Hold(isHeld));
+    }
+
+    void moveTo(String other, IntFunction<ClientConfig> configs) {
+        virtualCluster = other;
+        clients.forEach((number, client) -> client.tell(new SqlClient.Move(configs.apply(number))));
+    }
+
+    void add(int number, ActorRef<SqlClient.Command> client) {
+        clients.put(number, client);
+    }
+
+    private void tellAll(SqlClient.Command command) {
+        clients.values().forEach(client -> client.tell(command));
     }
 }

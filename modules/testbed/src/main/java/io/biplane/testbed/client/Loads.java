@@ -75,6 +75,8 @@ public final class Loads {
     /** Simulation time from which samples and history count; -1 before the first load starts. */
     private long zeroNanos = -1;
 
+    private boolean areOver;
+
     /**
      * Adds the load balancer's machine to the simulation of a cluster.
      *
@@ -173,12 +175,12 @@ public final class Loads {
     }
 
     /** The nodes of a load's region, then the others in groups of equal mean latency. */
-    private List<List<String>> nearest(LoadConfig load) {
+    private List<List<String>> nearest(LoadConfig load, SimCluster cluster) {
         if (load.region().isEmpty()) {
             return List.of();
         }
         TreeMap<Long, List<String>> groups = new TreeMap<>();
-        for (SimNode node : clusterOf(load).machines()) {
+        for (SimNode node : cluster.machines()) {
             long distance = isRemoteNode(node.name(), load.region())
                     ? simulation
                             .network()
@@ -254,7 +256,7 @@ public final class Loads {
     }
 
     private SimCluster clusterOf(LoadConfig load) {
-        return clusters.of(load.virtualCluster());
+        return clusters.of(load(load.name()).virtualCluster());
     }
 
     /**
@@ -272,27 +274,56 @@ public final class Loads {
     }
 
     private Behavior<Void> clientsOf(HostServices services, Load load, LoadConfig told) {
-        SimCluster cluster = clusterOf(told);
-        List<Greeting> greetings = isSecure.test(cluster) ? Greeting.SECURE : Greeting.INSECURE;
-        List<List<String>> nearest = nearest(told);
         return Behaviors.setup(context -> {
             for (int i = 0; i < told.clients(); i++) {
-                if (!told.hasWork(i)) {
-                    continue;
+                if (told.hasWork(i)) {
+                    ClientConfig config = clientConfig(told, load.virtualCluster(), i);
+                    load.add(
+                            i,
+                            context.spawn(
+                                    SqlClient.create(services, config, recorder),
+                                    "client-" + (i + 1)));
                 }
-                ClientConfig config = new ClientConfig(
-                        told,
-                        clusters.addressOf(told.virtualCluster()),
-                        i,
-                        greetings,
-                        balancerOf(cluster),
-                        nearest,
-                        zeroNanos);
-                load.add(context.spawn(
-                        SqlClient.create(services, config, recorder), "client-" + (i + 1)));
             }
             return Behaviors.empty();
         });
+    }
+
+    private ClientConfig clientConfig(LoadConfig load, String virtualCluster, int number) {
+        SimCluster cluster = clusters.of(virtualCluster);
+        return new ClientConfig(
+                load,
+                clusters.addressOf(virtualCluster),
+                number,
+                isSecure.test(cluster) ? Greeting.SECURE : Greeting.INSECURE,
+                balancerOf(cluster),
+                nearest(load, cluster),
+                zeroNanos);
+    }
+
+    /** The loads whose clients connect to a virtual cluster now. */
+    public List<Load> servedBy(String virtualCluster) {
+        return loads.values().stream()
+                .filter(load -> clusters.areSame(load.virtualCluster(), virtualCluster))
+                .toList();
+    }
+
+    /**
+     * Has the clients of a load, started by {@link #start()}, connect to another virtual cluster.
+     * Once the loads are over it does nothing, so the final reads go where the clients were last.
+     */
+    public void move(Load load, String virtualCluster) {
+        if (!areOver) {
+            load.moveTo(
+                    virtualCluster, number -> clientConfig(load.config(), virtualCluster, number));
+        }
+    }
+
+    /**
+     * Whether all clients of a load are held, and no operation of theirs can still be acknowledged.
+     */
+    public boolean isAtRest(Load load) {
+        return recorder.isAtRest(load.config().name());
     }
 
     /**
@@ -302,6 +333,7 @@ public final class Loads {
      * @param graceNanos how long what is under way may take
      */
     public void end(long graceNanos) {
+        areOver = true;
         List<Host> paused = new ArrayList<>();
         for (Load load : loads.values()) {
             Host host = simulation.host(hostOf(load.config().name()));
@@ -411,7 +443,9 @@ public final class Loads {
     private boolean read(LoadConfig load, long process, ClientOperation operation) {
         append(load, process, operation, HistoryEvent.Type.INVOKE, operation.invoked(), "");
         StatementResult result = new Statements(clusterOf(load))
-                .run(clusters.addressOf(load.virtualCluster()), inlined(operation.first()));
+                .run(
+                        clusters.addressOf(load(load.name()).virtualCluster()),
+                        inlined(operation.first()));
         if (result.isSuccess()) {
             Object value = observed(operation, result)
                     .orElseThrow(() -> new IllegalArgumentException(
@@ -454,7 +488,7 @@ public final class Loads {
                 operation.f(),
                 value,
                 "",
-                load.virtualCluster(),
+                load(load.name()).virtualCluster(),
                 load.name(),
                 error,
                 atNanos));

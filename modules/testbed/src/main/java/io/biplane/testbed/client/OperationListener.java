@@ -29,4 +29,27 @@ public interface OperationListener {
      * @param error what the client was told; empty when it went well, or nobody told it anything
      */
     record Entry(int invokedLine, int endedLine, String error) {}
+
+    /** A listener that calls this one, and then the other. */
+    default OperationListener andThen(OperationListener other) {
+        OperationListener first = this;
+        return new OperationListener() {
+            @Override
+            public void begins(ClientConfig client, Pending pending) {
+                first.begins(client, pending);
+                other.begins(client, pending);
+            }
+
+            @Override
+            public void ended(
+                    ClientConfig client,
+                    Pending pending,
+                    long atNanos,
+                    Samples.Outcome outcome,
+                    Entry entry) {
+                first.ended(client, pending, atNanos, outcome, entry);
+                other.ended(client, pending, atNanos, outcome, entry);
+            }
+        };
+    }
 }

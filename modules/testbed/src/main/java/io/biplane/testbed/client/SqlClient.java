@@ -54,7 +54,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
 
     private final HostServices services;
     private final TimerScheduler<Command> timers;
-    private final ClientConfig config;
+
     private final OperationRecorder recorder;
     private final SimRandom random;
     private final Connection connection;
@@ -65,6 +65,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     private long drawn;
 
     private Phase phase = Phase.DUE;
+
+    private ClientConfig config;
 
     /** How far the load is. */
     private enum Phase {
@@ -78,7 +80,16 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
 
     /** What a client takes. */
     public sealed interface Command
-            permits Due, Overdue, TimedOut, Thought, Stop, End, Reconnect, Connection.Signal {}
+            permits Due,
+                    Overdue,
+                    TimedOut,
+                    Thought,
+                    Stop,
+                    End,
+                    Reconnect,
+                    Hold,
+                    Move,
+                    Connection.Signal {}
 
     /** The next operation is due. */
     @TraceName("client.due")
@@ -107,6 +118,14 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     enum Reconnect implements Command {
         INSTANCE
     }
+
+    /** While held, operations become due and wait; those that were sent go on. */
+    @TraceName("client.hold")
+    record Hold(boolean isHeld) implements Command {}
+
+    /** The connection is given up, and the next one goes to another cluster. Ends a hold. */
+    @TraceName("client.move")
+    record Move(ClientConfig config) implements Command {}
 
     /** The oldest operation may have waited long enough. */
     @TraceName("client.timed-out")
@@ -155,6 +174,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                 .onMessage(Stop.class, stop -> onStop())
                 .onMessage(End.class, end -> onEnd())
                 .onMessage(Reconnect.class, reconnect -> onReconnect())
+                .onMessage(Hold.class, this::onHold)
+                .onMessage(Move.class, this::onMove)
                 .onMessage(Connection.Told.class, this::onTold)
                 .onMessage(Connection.Lost.class, lost -> onPeerLost(lost.peer()))
                 .onMessage(Connection.Signal.class, signal -> onSignal(signal))
@@ -262,7 +283,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         if (running.isPresent() || backlog.isEmpty()) {
             return;
         }
-        if (connection.isReady()) {
+        if (connection.isReady() && (!connection.isHeld() || backlog.element().wasSent())) {
             Pending next = backlog.remove();
             Pending sent = next.sentAt(sinceZero());
             running = Optional.of(sent);
@@ -375,6 +396,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             connection.close();
             return;
         }
+        markIfHeld();
         goOnBehind(pending, ending.error());
         sendNext();
     }
@@ -401,6 +423,26 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         if (connection.isReady()) {
             onConnectionGone(false, "08006");
         }
+        return this;
+    }
+
+    private Behavior<Command> onHold(Hold hold) {
+        connection.hold(hold.isHeld());
+        markIfHeld();
+        sendNext();
+        return this;
+    }
+
+    private void markIfHeld() {
+        if (connection.isHeld() && running.isEmpty()) {
+            services.reached(ClientStage.HELD, config.name(), "a planned failover");
+        }
+    }
+
+    private Behavior<Command> onMove(Move move) {
+        connection.moveTo(move.config());
+        onConnectionGone(false, "08006");
+        config = move.config();
         return this;
     }
 

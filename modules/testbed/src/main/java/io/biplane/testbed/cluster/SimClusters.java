@@ -112,6 +112,15 @@ public final class SimClusters {
         return host.substring(0, Math.max(0, host.lastIndexOf('.')));
     }
 
+    /**
+     * Whether two names lead to one virtual cluster, as all do in a cluster that is not
+     * virtualized.
+     */
+    public boolean areSame(String virtualCluster, String other) {
+        return of(virtualCluster) == of(other)
+                && addressOf(virtualCluster).equals(addressOf(other));
+    }
+
     private boolean isOne() {
         return clusters.size() == 1;
     }

@@ -42,6 +42,11 @@ public final class ClusterIsolation {
         return checkCount;
     }
 
+    /** Whether a cluster has called another's replication service. */
+    public boolean hasSeenReplication() {
+        return !replications.isEmpty();
+    }
+
     /** Looks at a message that has reached its host. */
     public void onArrival(PacketView packet) {
         Optional<String> to = clusters.computeIfAbsent(packet.to(), clusterOf);

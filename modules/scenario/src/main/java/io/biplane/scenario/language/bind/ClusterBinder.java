@@ -26,8 +26,10 @@ final class ClusterBinder {
     static final String DEFAULT_VIRTUAL_CLUSTER = "main";
 
     private final ReadContext context;
+    private final Streams streams;
 
-    ClusterBinder(ReadContext context) {
+    ClusterBinder(ReadContext context, Streams streams) {
+        this.streams = streams;
         this.context = context;
     }
 
@@ -55,8 +57,10 @@ final class ClusterBinder {
                 entry.key(),
                 nodes(fields),
                 version,
-                fields.value(ClusterKeys.VIRTUALIZED),
-                virtualClusters(fields, version),
+                isVirtualized(entry),
+                fields.has(ClusterKeys.VIRTUAL_CLUSTERS) || !streams.isOnlyStandby(entry.key())
+                        ? virtualClusters(fields, version)
+                        : List.of(),
                 settings(fields, ClusterKeys.SETTINGS),
                 fields.value(ClusterKeys.SECURE),
                 fields.value(ClusterKeys.CORES),
@@ -67,6 +71,18 @@ final class ClusterBinder {
                         pins.pins(),
                         new ZoneBinder(context, fields).bind(nodes(fields))),
                 entry.position()));
+    }
+
+    private boolean isVirtualized(MapShape.Named<String, Fields> entry) {
+        boolean isWritten = entry.value().value(ClusterKeys.VIRTUALIZED);
+        boolean isStandby = !streams.createdIn(entry.key()).isEmpty();
+        if (isStandby && !isWritten) {
+            context.note(
+                    entry.value().position(ClusterKeys.VIRTUALIZED),
+                    "cluster '" + entry.key()
+                            + "' is a standby, so it is virtualized although 'virtualized' is false");
+        }
+        return isWritten || isStandby;
     }
 
     // ---- checks, each of the keys it can be sure of

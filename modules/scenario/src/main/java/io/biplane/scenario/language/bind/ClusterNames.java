@@ -24,7 +24,7 @@ record ClusterNames(
     static final ClusterNames UNKNOWN = new ClusterNames("", Optional.empty(), Optional.empty());
 
     /** Names of a cluster of the whole file {@code tree}. */
-    static ClusterNames of(MapShape.Named<String, Fields> cluster, Tree tree) {
+    static ClusterNames of(MapShape.Named<String, Fields> cluster, Tree tree, Streams streams) {
         Fields fields = cluster.value();
         boolean isSure = fields.isSure(ClusterKeys.NODES) && fields.isSure(ClusterKeys.SPARE_NODES);
         Optional<Integer> nodes = isSure
@@ -41,15 +41,23 @@ record ClusterNames(
                     .map(Tree::keys);
         } else {
             virtualClusters = fields.isSure(ClusterKeys.VIRTUAL_CLUSTERS)
-                    ? Optional.of(List.of(ClusterBinder.DEFAULT_VIRTUAL_CLUSTER))
+                    ? Optional.of(
+                            streams.isOnlyStandby(cluster.key())
+                                    ? List.of()
+                                    : List.of(ClusterBinder.DEFAULT_VIRTUAL_CLUSTER))
                     : Optional.empty();
         }
         return new ClusterNames(
-                cluster.key(), nodes, virtualClusters.map(ClusterNames::withSystem));
+                cluster.key(),
+                nodes,
+                virtualClusters.map(names -> all(names, streams.createdIn(cluster.key()))));
     }
 
-    private static List<String> withSystem(List<String> names) {
-        return Stream.concat(Stream.of(Known.SYSTEM), names.stream()).distinct().toList();
+    private static List<String> all(List<String> written, List<String> ofStreams) {
+        return Stream.of(List.of(Known.SYSTEM), written, ofStreams)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     /** Whether a virtual cluster may have this name. */

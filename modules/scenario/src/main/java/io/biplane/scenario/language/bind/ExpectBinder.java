@@ -79,6 +79,9 @@ final class ExpectBinder {
         if (known.clusters().areSeveral()) {
             always.add(Check.Kind.CLUSTER_ISOLATION);
         }
+        if (!known.streams().names().isEmpty()) {
+            always.add(Check.Kind.STANDBY_EQUAL);
+        }
         for (Check.Kind kind : always) {
             checks.add(written.stream()
                     .filter(check -> check.kind() == kind)
@@ -131,6 +134,14 @@ final class ExpectBinder {
     }
 
     private void checkLoad(Check check) {
+        if (check.kind() == Check.Kind.STANDBY_EQUAL && known.streams().names().isEmpty()) {
+            known.context()
+                    .report(
+                            check.position(),
+                            Problem.Kind.MEANING,
+                            "'standby_equal' checks replication streams, and the file has none",
+                            "add streams: { dr: { from: east.main, to: west.main } }");
+        }
         if (check.load().isEmpty()) {
             return;
         }
@@ -150,6 +161,7 @@ final class ExpectBinder {
                     EFFECTIVE_SETTINGS,
                     ZONES_OBEYED,
                     RESTORES_EQUAL,
+                    STANDBY_EQUAL,
                     VERSION_ORDER -> List.of(WorkloadSpec.Kind.values());
         };
         if (load.isPresent() && !fitting.contains(load.get().workload().kind())) {
@@ -276,6 +288,9 @@ final class ExpectBinder {
         if (metric instanceof Metric.StepDuration && !(scope.window() instanceof Scope.During)) {
             report(position, "'duration' is of a step and stands under 'during <step>'");
             return false;
+        }
+        if (metric instanceof Metric.OfStream ofStream) {
+            known.checkStream(ofStream.stream(), position);
         }
         if (!(metric instanceof Metric.OfLoad ofLoad)) {
             return true;

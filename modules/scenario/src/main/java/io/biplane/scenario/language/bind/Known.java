@@ -7,6 +7,7 @@ import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.StorageSpec;
+import io.biplane.scenario.model.StreamSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.model.ZoneSpec;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * the run does.
  *
  * @param clusters the file's
+ * @param streams the file's
  * @param loadNames as written, also of loads with problems
  * @param loads those without problems
  * @param stepIds of all steps, and of their groups
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
  */
 record Known(
         Clusters clusters,
+        Streams streams,
         List<String> loadNames,
         List<LoadSpec> loads,
         List<String> stepIds,
@@ -45,7 +48,7 @@ record Known(
     private static final Pattern RANGE_NUMBER = Pattern.compile("r([1-9][0-9]{0,8})");
 
     Known withLoads(List<LoadSpec> bound) {
-        return new Known(clusters, loadNames, bound, stepIds, verbs, rangeCounts, context);
+        return new Known(clusters, streams, loadNames, bound, stepIds, verbs, rangeCounts, context);
     }
 
     /** Reports a name that refers to nothing. */
@@ -161,6 +164,15 @@ record Known(
         return loads.stream().filter(load -> load.name().equals(name)).findFirst();
     }
 
+    Optional<StreamSpec> checkStream(String name, SourcePosition position) {
+        if (!streams.names().contains(name)) {
+            missing(position, "stream", name, streams.names());
+        }
+        return streams.specs().stream()
+                .filter(stream -> stream.name().equals(name))
+                .findFirst();
+    }
+
     void checkStep(String name, SourcePosition position) {
         List<String> stepNames =
                 Stream.concat(stepIds.stream(), verbs.stream()).distinct().toList();
@@ -199,6 +211,13 @@ record Known(
             return gateway(gateway);
         } else if (written instanceof Target.OfPlace place) {
             checkPlace(place);
+        } else if (written instanceof Target.Coordinator coordinator) {
+            List<String> jobs = Stream.concat(
+                            Target.Coordinator.JOB_TYPES.stream(), streams.names().stream())
+                    .toList();
+            if (!jobs.contains(coordinator.job())) {
+                missing(coordinator.position(), "job type or stream", coordinator.job(), jobs);
+            }
         } else if (written instanceof Target.Clients) {
             context.report(
                     written.position(),
@@ -369,7 +388,7 @@ record Known(
         }
         String prefix = clusters.areSeveral() ? cluster.name() + "." : "";
         // Pins apply to the initial layout.
-        new Known(clusters, loadNames, loads, stepIds, verbs, RangeCounts.NONE, context)
+        new Known(clusters, streams, loadNames, loads, stepIds, verbs, RangeCounts.NONE, context)
                 .range(
                         new RangeRef.OfTable(
                                 prefix + table.virtualCluster(),
@@ -441,6 +460,10 @@ record Known(
         Optional<LoadSpec> load = checkLoad(table.table(), position);
         if (load.isEmpty() || !clusters.areSound()) {
             return table;
+        }
+        if (streams.copies(load.get().virtualCluster(), table.virtualCluster())) {
+            return new RangeRef.OfTable(
+                    table.virtualCluster(), table.table(), table.index(), isNumbered);
         }
         if (!load.get().virtualCluster().equals(table.virtualCluster())) {
             report(

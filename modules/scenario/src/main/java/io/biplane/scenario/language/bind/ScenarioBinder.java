@@ -118,16 +118,19 @@ public final class ScenarioBinder {
     private Scenario bind(Fields fields, Tree tree) {
         List<MapShape.Named<String, Fields>> clusterFields =
                 fields.optional(ScenarioKeys.CLUSTERS).orElse(List.of());
-        ClusterBinder clusterBinder = new ClusterBinder(context);
+        Streams streams = Streams.of(fields, tree);
+        ClusterBinder clusterBinder = new ClusterBinder(context, streams);
         List<ClusterSpec> clusters = clusterFields.stream()
-                .flatMap(entry -> clusterBinder.bind(entry, ClusterNames.of(entry, tree)).stream())
+                .flatMap(entry ->
+                        clusterBinder.bind(entry, ClusterNames.of(entry, tree, streams)).stream())
                 .toList();
         long horizonNanos = horizonNanos(fields);
         List<String> loadNames =
                 tree.at(ScenarioKeys.LOAD.name()).map(Tree::keys).orElse(List.of());
         RangeCounts toCome = new TimelineTables(steps(tree), loadNames);
         Known known = new Known(
-                new Clusters(names(clusterFields, tree), clusters, context),
+                new Clusters(names(clusterFields, tree, streams), clusters, context),
+                streams,
                 loadNames,
                 List.of(),
                 stepIds(tree),
@@ -142,6 +145,8 @@ public final class ScenarioBinder {
                 .flatMap(entry -> loadBinder.bind(entry).stream())
                 .toList();
         Known all = known.withLoads(loads);
+        new StreamLint(all, fields.isBroken(ScenarioKeys.HORIZON) ? Long.MAX_VALUE : horizonNanos)
+                .check();
         clusters.forEach(
                 cluster -> cluster.storage().pins().forEach(pin -> all.checkPin(cluster, pin)));
         clusters.forEach(
@@ -172,6 +177,7 @@ public final class ScenarioBinder {
                 times(fields, horizonNanos),
                 clusters,
                 environment,
+                streams.specs(),
                 loads,
                 omission.timeline(),
                 judged,
@@ -226,14 +232,16 @@ public final class ScenarioBinder {
 
     /** None when a cluster's own name cannot be read: then nothing is sure of any. */
     private static List<ClusterNames> names(
-            List<MapShape.Named<String, Fields>> clusters, Tree tree) {
+            List<MapShape.Named<String, Fields>> clusters, Tree tree, Streams streams) {
         long written =
                 tree.at(ScenarioKeys.CLUSTERS.name()).map(Tree::keys).orElse(List.of()).stream()
                         .distinct()
                         .count();
         return clusters.size() < written
                 ? List.of()
-                : clusters.stream().map(entry -> ClusterNames.of(entry, tree)).toList();
+                : clusters.stream()
+                        .map(entry -> ClusterNames.of(entry, tree, streams))
+                        .toList();
     }
 
     private Environment environment(

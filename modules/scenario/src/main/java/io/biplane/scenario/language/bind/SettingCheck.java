@@ -50,8 +50,8 @@ final class SettingCheck {
             SettingNames.STORE_DEAD,
             "storage.max_sync_duration.fatal.enabled");
 
-    private static final Pattern OF_OPERATIONS =
-            Pattern.compile("version|cluster\\..*|server\\.shutdown\\.initial_wait");
+    private static final Pattern OF_OPERATIONS = Pattern.compile(
+            "version|physical_replication\\..*|cluster\\..*|server\\.shutdown\\.initial_wait");
 
     private final ReadContext context;
 
@@ -197,8 +197,8 @@ final class SettingCheck {
     }
 
     /**
-     * Not so those of upgrades and the first wait of a drain, by which the system's own pace
-     * concerns everybody.
+     * Not so those of upgrades, replication and the first wait of a drain, by which the system's
+     * own pace concerns everybody.
      */
     private static boolean isOfSessions(String name) {
         return SettingsRegistry.instance()

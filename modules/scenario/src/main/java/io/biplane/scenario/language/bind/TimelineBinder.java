@@ -91,6 +91,8 @@ final class TimelineBinder {
                     known.virtualCluster(finalized.virtualCluster(), finalized.position()),
                     finalized.version(),
                     finalized.position());
+        } else if (written instanceof Condition.OfStream phase) {
+            known.checkStream(phase.stream(), phase.position());
         }
         return written;
     }

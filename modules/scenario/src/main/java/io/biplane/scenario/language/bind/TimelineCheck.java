@@ -17,6 +17,7 @@ import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
@@ -320,6 +321,7 @@ final class TimelineCheck {
     private void checkRefusal(TimelineStep step) {
         Verb verb = step.verb();
         if (verb.facts().course() != VerbFacts.Course.STATEMENT
+                && !(verb instanceof StreamVerb)
                 && verb.refusal().orElse(null) instanceof Refusal.BySqlState state) {
             report(
                     step.position(),

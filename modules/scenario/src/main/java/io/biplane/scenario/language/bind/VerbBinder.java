@@ -2,13 +2,16 @@ package io.biplane.scenario.language.bind;
 
 import io.biplane.scenario.language.grammar.BackupKeys;
 import io.biplane.scenario.language.grammar.MachineFaultKeys;
+import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.SettingSpec;
+import io.biplane.scenario.model.StreamSpec;
 import io.biplane.scenario.source.Problem;
+import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ClientFault;
@@ -20,6 +23,7 @@ import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.Verb;
 
@@ -45,6 +49,7 @@ final class VerbBinder {
         addMachineFaults();
         addClientFaults();
         addBackups();
+        addStreams();
     }
 
     /** The verbs that can be bound; a test compares them with the language's. */
@@ -124,6 +129,53 @@ final class VerbBinder {
                         fields.value(BackupKeys.FROM),
                         fields.optional(BackupKeys.EXPECT_ERROR)));
         add(BackupKeys.OUTAGE, fields -> new ObjectStoreOutage());
+    }
+
+    private void addStreams() {
+        add(StreamKeys.FAILOVER, this::failover);
+        add(StreamKeys.FAILBACK, this::failback);
+        add(StreamKeys.PAUSE, fields -> new StreamVerb.Pause(stream(fields)));
+        add(StreamKeys.RESUME, fields -> new StreamVerb.Resume(stream(fields)));
+    }
+
+    private String stream(Fields fields) {
+        known.checkStream(fields.value(StreamKeys.NAME), fields.position(StreamKeys.NAME));
+        return fields.value(StreamKeys.NAME);
+    }
+
+    private Verb failover(Fields fields) {
+        StreamVerb.Failover verb = new StreamVerb.Failover(
+                stream(fields),
+                fields.value(StreamKeys.TIME),
+                fields.value(StreamKeys.PLANNED),
+                fields.optional(StreamKeys.EXPECT_ERROR));
+        if (verb.isPlanned() && verb.toNanos().isPresent()) {
+            known.context()
+                    .report(
+                            fields.position(StreamKeys.TIME),
+                            Problem.Kind.MEANING,
+                            "a planned failover goes to the time of the clients' last write",
+                            "leave out 'to' or 'planned'");
+        }
+        return verb;
+    }
+
+    private Verb failback(Fields fields) {
+        SourcePosition position = fields.position(StreamKeys.NAME);
+        known.checkStream(fields.value(StreamKeys.NAME), position)
+                .map(StreamSpec::from)
+                .filter(from -> Known.isSystem(from) || known.clusters().isUnvirtualized(from))
+                .filter(from -> !fields.has(StreamKeys.EXPECT_ERROR))
+                .ifPresent(
+                        from -> known.context()
+                                .report(
+                                        position,
+                                        Problem.Kind.MEANING,
+                                        "there is no failback to '" + from
+                                                + "', because a stream cannot lead to a system virtual cluster",
+                                        "replicate an application's virtual cluster of a virtualized cluster"));
+        return new StreamVerb.Failback(
+                fields.value(StreamKeys.NAME), fields.optional(StreamKeys.EXPECT_ERROR));
     }
 
     private Verb split(Fields fields) {

@@ -54,6 +54,10 @@ public final class ScenarioKeys {
             new MapShape<>(Names.NAME_TYPE, ClusterKeys.CLUSTER, 1),
             "Clusters by name. If there are several, names inside a cluster take its name"
                     + " as a prefix: east.n3, east.main, leaseholder(west.main.kv).");
+    public static final SchemaKey<List<MapShape.Named<String, Fields>>> STREAMS = optional(
+            "streams",
+            new MapShape<>(Names.NAME_TYPE, StreamKeys.STREAM, 0),
+            "Replication streams between clusters, by name; the name is the first word of their metrics.");
     public static final SchemaKey<Fields> NETWORK =
             optional("network", EnvironmentKeys.NETWORK, "Latencies and loss.");
     public static final SchemaKey<Fields> CLOCKS =
@@ -180,6 +184,7 @@ public final class ScenarioKeys {
             GRACE,
             WARMUP,
             CLUSTERS,
+            STREAMS,
             NETWORK,
             CLOCKS,
             DISK,

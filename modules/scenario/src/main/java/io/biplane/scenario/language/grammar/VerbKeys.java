@@ -448,6 +448,10 @@ public final class VerbKeys {
             SPLIT,
             BackupKeys.BACKUP,
             BackupKeys.RESTORE,
+            StreamKeys.FAILOVER,
+            StreamKeys.FAILBACK,
+            StreamKeys.PAUSE,
+            StreamKeys.RESUME,
             MARK);
 
     /** Faults and what ends them, in the order of the reference. */

@@ -3,6 +3,7 @@ package io.biplane.scenario.language.reference;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
+import io.biplane.scenario.expect.StreamMetric;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.types.Names;
@@ -77,6 +78,9 @@ public final class Listing {
         rows.add(new Row(
                 "<load>.<operation>.<metric>",
                 "the same for one kind of operation, such as kv.write.p99"));
+        for (StreamMetric metric : StreamMetric.values()) {
+            rows.add(new Row("<stream>." + metric.word(), metric.summary()));
+        }
         rows.add(new Row("duration", "how long the step of 'during <step>' took"));
         rows.add(new Row("count(<kind>)", "state changes of a kind, as count(kv.redirect)"));
         return rows;

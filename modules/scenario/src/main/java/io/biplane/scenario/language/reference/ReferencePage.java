@@ -7,6 +7,7 @@ import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
+import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.grammar.TimingKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
@@ -47,6 +48,7 @@ public final class ReferencePage {
         section("`clusters.<name>.virtual_clusters.<name>`", ClusterKeys.VIRTUAL_CLUSTER);
         section("`clusters.<name>.localities.<node>`", ClusterKeys.LOCALITY);
         section("`clusters.<name>.replicas.<range>`", ClusterKeys.PINNED);
+        section("`streams.<name>`", StreamKeys.STREAM);
         section("`network`", EnvironmentKeys.NETWORK);
         section("`clocks`", EnvironmentKeys.CLOCKS);
         section("`disk`", EnvironmentKeys.DISK);

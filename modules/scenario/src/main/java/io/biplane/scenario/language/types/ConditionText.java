@@ -6,6 +6,7 @@ import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.Condition;
+import io.biplane.scenario.timeline.StreamPhase;
 import io.biplane.scenario.timeline.Target;
 
 import java.util.ArrayList;
@@ -22,12 +23,15 @@ public final class ConditionText {
     private static final Map<String, Condition.NodeState> STATES =
             Names.wordsOf(Condition.NodeState.values());
 
+    private static final Map<String, StreamPhase> PHASES = Names.wordsOf(StreamPhase.values());
+
     private static final String PATTERN = "(" + String.join("|", STATES.keySet()) + ")\\(("
             + TargetText.TARGET_PATTERN + ")\\)"
             + "|finalized\\(" + Names.IN_CLUSTER + Names.NAME + "( (" + Names.VERSION.pattern()
             + "))?\\)"
             + "|all_binaries\\((" + Names.VERSION.pattern() + ")\\)"
-            + "|event\\(" + KIND + "\\)";
+            + "|event\\(" + KIND + "\\)" + "|" + Names.NAME + "\\.("
+            + String.join("|", PHASES.keySet()) + ")";
 
     private static final Pattern CALL = Pattern.compile("([a-z_]+)\\((.*)\\)");
 
@@ -69,6 +73,9 @@ public final class ConditionText {
     }
 
     private static Condition condition(String text, SourcePosition position) throws BadValue {
+        if (text.matches(Names.NAME + "\\.[a-z_]+")) {
+            return phase(text, position);
+        }
         Matcher call = CALL.matcher(text);
         if (!call.matches()) {
             throw unknown(text, text);
@@ -106,6 +113,17 @@ public final class ConditionText {
                 }
                 return new Condition.Node(node, STATES.get(call.group(1)), position);
         }
+    }
+
+    private static Condition phase(String text, SourcePosition position) throws BadValue {
+        String[] parts = text.split("\\.", 2);
+        if (!PHASES.containsKey(parts[1])) {
+            throw BadValue.shape(
+                    "'" + parts[1] + "' is no phase of a stream"
+                            + Suggestion.hint(parts[1], PHASES.keySet()),
+                    "known: " + String.join(", ", PHASES.keySet()));
+        }
+        return new Condition.OfStream(parts[0], PHASES.get(parts[1]), position);
     }
 
     private static Condition finalized(String argument, SourcePosition position) throws BadValue {

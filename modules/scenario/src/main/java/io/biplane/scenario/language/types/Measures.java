@@ -5,6 +5,7 @@ import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.expect.StreamMetric;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.Suggestion;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Checks, coverage, metrics and bounds. */
 public final class Measures {
@@ -27,15 +29,19 @@ public final class Measures {
     private static final Map<String, Coverage.Word> COVERAGE =
             Names.wordsOf(Coverage.Word.values());
     private static final Map<String, LoadMetric> LOAD_METRICS = Names.wordsOf(LoadMetric.values());
+    private static final Map<String, StreamMetric> STREAM_METRICS =
+            Names.wordsOf(StreamMetric.values());
     private static final Map<String, Bound.Comparison> COMPARISONS = comparisons();
 
     private static final String NUMBER = "[0-9]+(\\.[0-9]+)?";
     private static final String EVENT = "event\\(" + ConditionText.KIND + "\\)";
     private static final String COUNT = "count\\(" + ConditionText.KIND + "\\)";
 
+    private static final String OF_STREAM =
+            Names.NAME + "\\.(" + String.join("|", STREAM_METRICS.keySet()) + ")";
     private static final String METRIC_PATTERN = Names.NAME + "(\\.[a-z]+)?\\.("
             + String.join("|", LOAD_METRICS.keySet()) + ")"
-            + "|duration|" + COUNT + "|" + String.join("|", COVERAGE.keySet());
+            + "|" + OF_STREAM + "|duration|" + COUNT + "|" + String.join("|", COVERAGE.keySet());
 
     private static final String BOUND_PATTERN =
             "((<=|>=|<|>|=|at least|at most|less than|more than|exactly) ?)?("
@@ -157,6 +163,10 @@ public final class Measures {
             String kind = text.substring("count(".length(), text.length() - 1);
             return new Metric.OfEvents(text, ConditionText.kind(kind));
         }
+        if (text.matches(OF_STREAM)) {
+            String[] parts = text.split("\\.", 2);
+            return new Metric.OfStream(parts[0], STREAM_METRICS.get(parts[1]));
+        }
         if (text.matches(METRIC_PATTERN)) {
             String[] parts = text.split("\\.");
             return new Metric.OfLoad(
@@ -173,7 +183,12 @@ public final class Measures {
         List<String> plain = new ArrayList<>(COVERAGE.keySet());
         plain.add("duration");
         String hint = dotted
-                ? Suggestion.nearest(last, LOAD_METRICS.keySet())
+                ? Suggestion.nearest(
+                                last,
+                                Stream.concat(
+                                                LOAD_METRICS.keySet().stream(),
+                                                STREAM_METRICS.keySet().stream())
+                                        .toList())
                         .filter(word -> !word.equals(last))
                         .map(word -> " (did you mean '"
                                 + text.substring(0, text.length() - last.length()) + word + "'?)")
@@ -182,6 +197,7 @@ public final class Measures {
         return BadValue.shape(
                 "unknown metric '" + text + "'" + hint,
                 "<load>.<metric> with " + String.join(", ", LOAD_METRICS.keySet())
+                        + "; <stream>.<metric> with " + String.join(", ", STREAM_METRICS.keySet())
                         + "; or duration, count(<kind>), or a word of 'sometimes'");
     }
 

@@ -32,11 +32,9 @@ public final class TargetText {
     private static final Map<String, Target.GroupKind> GROUPS =
             Names.wordsOf(Target.GroupKind.values());
 
-    private static final Map<String, Target.JobKind> JOBS = Names.wordsOf(Target.JobKind.values());
-
     static final String TARGET_PATTERN = Names.IN_CLUSTER + "n[1-9][0-9]*"
             + "|(" + String.join("|", RANGE_ROLES.keySet()) + ")\\((" + RANGE_PATTERN + ")\\)"
-            + "|coordinator\\((" + String.join("|", JOBS.keySet()) + ")\\)"
+            + "|coordinator\\(" + Names.NAME + "\\)"
             + "|clients\\(" + Names.NAME + "\\)"
             + "|gateway\\(" + Names.NAME + "-" + NUMBER + "\\)"
             + "|(" + String.join("|", PLACES.keySet()) + ")\\(" + Names.NAME + "\\)"
@@ -175,8 +173,8 @@ public final class TargetText {
         if (word.equals("clients") && argument.matches(Names.NAME)) {
             return new Target.Clients(argument, position);
         }
-        if (word.equals("coordinator") && JOBS.containsKey(argument)) {
-            return new Target.Coordinator(JOBS.get(argument), position);
+        if (word.equals("coordinator") && argument.matches(Names.NAME)) {
+            return new Target.Coordinator(argument, position);
         }
         Matcher client = CLIENT.matcher(argument);
         if (word.equals("gateway") && client.matches()) {

@@ -1,0 +1,159 @@
+package io.biplane.report.picture;
+
+import io.biplane.report.outline.Durations;
+import io.biplane.report.svg.Lettering;
+import io.biplane.report.svg.Svg;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.StreamCourse;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.stream.Collectors;
+
+/**
+ * The lag of a stream over time, above lanes for its status, its lost writes and its clients' wait.
+ */
+@NullMarked
+public final class LagPicture {
+    private static final double PANEL = 140;
+    private static final double LANE = 20;
+    private static final String LAG = "#0552b5";
+    private static final String LOST = "#a30664";
+    private static final String WAIT = "#c65d00";
+
+    private final Svg svg = new Svg();
+    private final VariantResult variant;
+    private final StreamCourse stream;
+    private final TimeAxis axis;
+
+    private LagPicture(VariantResult variant, StreamCourse stream, TimeAxis axis) {
+        this.variant = variant;
+        this.stream = stream;
+        this.axis = axis;
+    }
+
+    public static String draw(VariantResult variant, StreamCourse stream, TimeAxis axis) {
+        return new LagPicture(variant, stream, axis).draw();
+    }
+
+    private String draw() {
+        double top = 6 + axis.bandLabels(svg, variant.course().faults(), 2);
+        axis.grid(svg, top, top + PANEL);
+        axis.bands(svg, variant.course().faults(), top, top + PANEL);
+        lag(top);
+        double y = top + PANEL + 6;
+        for (StreamCourse.Leg leg : stream.legs()) {
+            statuses(leg, y);
+            y += LANE;
+        }
+        if (!stream.failovers().isEmpty()) {
+            failovers(y);
+            y += 2 * LANE;
+        }
+        axis.draw(svg, y + 2);
+        return svg.finish(
+                axis.width(), y + 26, "Replication lag of " + stream.name() + " over virtual time");
+    }
+
+    private void lag(double top) {
+        long highestSeconds = RatePicture.roundUp(stream.legs().stream()
+                .flatMap(leg -> leg.lag().stream())
+                .mapToLong(corner -> corner.nanos() / 1_000_000_000L + 1)
+                .max()
+                .orElse(1));
+        svg.label(8, top + 24, stream.name() + ".lag", Lettering.BOLD);
+        for (double share : new double[] {0, 0.5, 1}) {
+            double y = top + PANEL - share * PANEL;
+            svg.line(axis.left(), y, axis.right(), y, "stroke=\"#d9e2ec\"");
+            svg.label(
+                    axis.left() - 6,
+                    y + 4,
+                    Svg.number(share * highestSeconds) + " s",
+                    Lettering.SMALL.ending());
+        }
+        for (StreamCourse.Leg leg : stream.legs()) {
+            String points = leg.lag().stream()
+                    .map(corner -> Svg.number(axis.x(corner.atNanos())) + " "
+                            + Svg.number(top
+                                    + PANEL
+                                    - PANEL * Math.max(0, corner.nanos()) / 1e9 / highestSeconds))
+                    .collect(Collectors.joining("L"));
+            if (!points.isEmpty()) {
+                svg.path(
+                        "M" + points,
+                        "fill=\"none\" stroke=\"" + LAG + "\" stroke-width=\"1.5\"",
+                        "lag of " + leg.to());
+            }
+        }
+    }
+
+    private void statuses(StreamCourse.Leg leg, double y) {
+        name(leg.to(), y);
+        for (StreamCourse.Status status : leg.statuses()) {
+            String colour = switch (status.status()) {
+                case INITIALIZING, CREATING_SPLITS, INITIAL_SCAN -> "#7b8794";
+                case REPLICATING -> LAG;
+                case PAUSED, ERROR -> WAIT;
+                case PENDING_FAILOVER -> "#7c5ac2";
+                case FAILING_OVER -> LOST;
+            };
+            bar(
+                    status.fromNanos(),
+                    status.untilNanos(),
+                    y,
+                    colour,
+                    status.status().word().replace("replication ", ""));
+        }
+        // A revert is often too short for its label to fit.
+        leg.failover().flatMap(StreamCourse.Failover::completion).ifPresent(done -> {
+            String words = "ready at " + Durations.seconds(done.atNanos());
+            double x = axis.x(done.atNanos()) + 6;
+            if (x + Lettering.SMALL.width(words) <= axis.right()) {
+                svg.label(x, y + 13, words, Lettering.SMALL);
+            }
+        });
+    }
+
+    private void failovers(double y) {
+        name("writes lost (RPO)", y);
+        name("clients wait (RTO)", y + LANE);
+        for (StreamCourse.Failover failover : stream.failovers()) {
+            failover.completion().filter(done -> !done.lostWrites().isEmpty()).ifPresent(done -> {
+                long untilNanos =
+                        done.lostWrites().get(done.lostWrites().size() - 1).acknowledgedAtNanos();
+                bar(
+                        untilNanos - done.rpoNanos(),
+                        untilNanos,
+                        y,
+                        LOST,
+                        done.lostWrites().size() + " in " + Durations.rounded(done.rpoNanos()));
+            });
+            failover.outage()
+                    .ifPresent(outage -> bar(
+                            outage.fromNanos(),
+                            outage.untilNanos(),
+                            y + LANE,
+                            WAIT,
+                            Durations.rounded(outage.nanos())));
+        }
+    }
+
+    private void name(String words, double y) {
+        svg.label(8, y + 13, Svg.cut(words, axis.left() - 12, Lettering.PALE), Lettering.PALE);
+    }
+
+    private void bar(long fromNanos, long untilNanos, double y, String colour, String words) {
+        double x = axis.x(fromNanos);
+        double width = Math.max(2, axis.x(untilNanos) - x);
+        svg.rect(
+                x,
+                y + 2,
+                width,
+                LANE - 4,
+                "fill=\"" + colour + "\"",
+                words + ", " + TimeAxis.seconds(fromNanos) + " to " + TimeAxis.seconds(untilNanos));
+        if (Lettering.SMALL.width(words) + 6 <= width) {
+            svg.label(x + 3, y + 14, words, Lettering.SMALL.in("#ffffff"));
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.biplane.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.runner.api.Measure;
+import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.history.HistoryEvent;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The measures of a failover, against an oracle that knows only the history: no key is written
+ * twice, so the final reads show each loss.
+ */
+class FailoverMeasuresTest {
+    private static final String SCENARIO = """
+            scenario: a failover to the past, from a primary that is wiped
+            clusters:
+              east: { nodes: 1, storage: heap }
+              west: { nodes: 1, storage: heap }
+            streams: { dr: { from: east.main, to: west.main } }
+            load: { kv: { cluster: east, workload: kv, clients: 2, rate: 10/s, read_percent: 0, keys: 1000000 } }
+            timeline:
+              - { at: 35s, wipe: east.n1 }
+              - { at: 38s, failover: { stream: dr, to: 3s } }
+            horizon: 55s
+            """;
+
+    @Test
+    void when_aFailoverLosesWrites_then_theMeasuresAreThoseOfTheHistory(@TempDir Path folder)
+            throws Exception {
+        VariantResult result = ScenarioRuns.text(SCENARIO, 1, folder).variants().get(0);
+
+        List<HistoryEvent> answers = result.details().history().stream()
+                .filter(event -> event.type() == HistoryEvent.Type.OK)
+                .toList();
+        List<Object> kept = answers.stream()
+                .filter(event -> event.f().equals("read-final"))
+                .<Object>flatMap(event -> ((List<?>) event.value()).stream())
+                .toList();
+        List<HistoryEvent> writes =
+                answers.stream().filter(event -> event.f().equals("write")).toList();
+        List<HistoryEvent> lost =
+                writes.stream().filter(write -> !kept.contains(write.value())).toList();
+        long lastByOld = lost.get(lost.size() - 1).atNanos();
+        long firstByNew = writes.stream()
+                .filter(write -> write.node().startsWith("west."))
+                .findFirst()
+                .orElseThrow()
+                .atNanos();
+
+        assertThat(result.verdict())
+                .as("%s", result.findings().checks())
+                .isEqualTo(RunVerdict.PASSED);
+        assertThat(value(result, "dr.lost_writes")).isEqualTo(lost.size()).isGreaterThan(300);
+        // One latency longer, and at most one interval between two operations shorter.
+        assertThat(value(result, "dr.rpo") - (lastByOld - lost.get(0).atNanos()))
+                .isBetween(0.0, 20e6);
+        assertThat(firstByNew - lastByOld - value(result, "dr.rto")).isBetween(0.0, 100e6);
+    }
+
+    private static double value(VariantResult result, String name) {
+        return result.findings().measures().stream()
+                .filter(measure -> measure.name().equals(name))
+                .map(Measure::value)
+                .findFirst()
+                .orElseThrow()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,46 @@
+package io.biplane.scenario.expect;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Locale;
+
+/**
+ * Metrics of a replication stream. All but the lag are about the failovers requested in the window.
+ */
+@NullMarked
+public enum StreamMetric {
+    LAG(
+            Metric.Unit.DURATION,
+            "largest replication lag, from the end of the initial scan until a failover stops the stream"),
+    RPO(
+            Metric.Unit.DURATION,
+            "time that the lost writes span, from when the first was sent until the last was acknowledged; the largest of all failovers"),
+    RTO(
+            Metric.Unit.DURATION,
+            "time from the clients' last answer by the old primary to their first by the new one; the largest of all loads and failovers"),
+    LOST_WRITES(
+            Metric.Unit.COUNT,
+            "acknowledged writes that the standby lacks after a failover; the sum of all failovers");
+
+    private final Metric.Unit unit;
+    private final String summary;
+
+    StreamMetric(Metric.Unit unit, String summary) {
+        this.unit = unit;
+        this.summary = summary;
+    }
+
+    public Metric.Unit unit() {
+        return unit;
+    }
+
+    /** One line for the reference. */
+    public String summary() {
+        return summary;
+    }
+
+    /** The word in the language. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,117 @@
+package io.biplane.scenario.language.grammar;
+
+import static io.biplane.scenario.language.schema.SchemaKey.defaulted;
+import static io.biplane.scenario.language.schema.SchemaKey.optional;
+import static io.biplane.scenario.language.schema.SchemaKey.required;
+
+import io.biplane.base.random.SimRandom;
+import io.biplane.scenario.language.schema.BadValue;
+import io.biplane.scenario.language.schema.Drawable;
+import io.biplane.scenario.language.schema.ScalarType;
+import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.language.schema.SectionShape;
+import io.biplane.scenario.language.types.Names;
+import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.timeline.Refusal;
+import io.biplane.scenario.timeline.StreamVerb;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Optional;
+
+/** Keys of {@code streams.<name>}, and the verbs on streams. */
+@NullMarked
+public final class StreamKeys {
+    public static final SchemaKey<String> FROM = required(
+            "from",
+            Names.VIRTUAL_CLUSTER,
+            "The source, such as east.main. Of a cluster without virtualization, all tables are replicated.");
+    public static final SchemaKey<String> TO = required(
+            "to",
+            Names.VIRTUAL_CLUSTER,
+            "The virtual cluster that the stream creates in another cluster, such as west.main. That cluster is virtualized, and has no virtual cluster main by default.");
+    public static final SchemaKey<Long> AT = defaulted(
+            "at", new Drawable<>(Quantities.DURATION), "0s", "When the stream is created.");
+    public static final SchemaKey<Long> RETENTION = optional(
+            "retention",
+            Quantities.DURATION,
+            "How far behind the replicated time a failover may go (RETENTION). Default: 4h.");
+    public static final SchemaKey<Long> EXPIRATION_WINDOW = optional(
+            "expiration_window",
+            Quantities.DURATION,
+            "How long the source keeps its history without a heartbeat from the standby (EXPIRATION WINDOW). Default: 24h.");
+    public static final SchemaKey<Boolean> READER = defaulted(
+            "reader",
+            Names.BOOLEAN,
+            "false",
+            "Whether the standby gets a reader cluster (READ VIRTUAL CLUSTER), which sql steps name as west.main-readonly.");
+
+    public static final SectionShape STREAM = SectionShape.of(
+            "stream",
+            "A stream of physical cluster replication (CREATE VIRTUAL CLUSTER … FROM REPLICATION). Both clusters get rangefeeds and a user for it.",
+            FROM,
+            TO,
+            AT,
+            RETENTION,
+            EXPIRATION_WINDOW,
+            READER);
+
+    private static final String LATEST = "latest";
+
+    /** A time of the run; empty for {@code latest}. */
+    private static final ScalarType<Optional<Long>> FAILOVER_TIME = ScalarType.text(
+            "failover-time",
+            "latest, or a time of the run such as 30s",
+            LATEST,
+            LATEST + "|" + Quantities.DURATION.pattern(),
+            (text, position) -> text.equals(LATEST)
+                    ? Optional.empty()
+                    : Optional.of(Quantities.DURATION.parser().parse(text, position)));
+
+    public static final SchemaKey<String> NAME =
+            required("stream", Names.NAME_TYPE, "Name of the stream.");
+    public static final SchemaKey<Optional<Long>> TIME = defaulted(
+            "to",
+            new Drawable<>(FAILOVER_TIME.drawnBy(StreamKeys::between)),
+            LATEST,
+            "The failover time: the replicated time, or a time of the run. For a time in the future, the failover waits until the standby has replicated it.");
+    public static final SchemaKey<Boolean> PLANNED = defaulted(
+            "planned",
+            Names.BOOLEAN,
+            "false",
+            "Whether the clients are held first, and the failover waits for their last write. It then loses nothing, but needs the source.");
+    public static final SchemaKey<Refusal> EXPECT_ERROR = optional(
+            "expect_error",
+            Names.REFUSAL,
+            "One of the step's statements must fail with this SQLSTATE, or with a message that contains this text; otherwise the run fails.");
+
+    public static final VerbShape FAILOVER = VerbShape.withShorthand(
+            StreamVerb.Failover.FACTS,
+            "Completes a stream (COMPLETE REPLICATION), starts the standby's service, makes it the default target, and moves the source's clients to it. The source is not stopped.",
+            NAME,
+            TIME,
+            PLANNED,
+            EXPECT_ERROR);
+    public static final VerbShape FAILBACK = VerbShape.withShorthand(
+            StreamVerb.Failback.FACTS,
+            "Reverses a failover: stops the old primary's service, replicates back to it (START REPLICATION), and makes a planned failover once it has caught up. No stream runs afterwards.",
+            NAME,
+            EXPECT_ERROR);
+    public static final VerbShape PAUSE = VerbShape.withShorthand(
+            StreamVerb.Pause.FACTS, "Pauses a stream (PAUSE REPLICATION).", NAME);
+    public static final VerbShape RESUME = VerbShape.withShorthand(
+            StreamVerb.Resume.FACTS,
+            "Resumes a stream that a step has paused, or that has paused itself after errors (RESUME REPLICATION).",
+            NAME);
+
+    private StreamKeys() {}
+
+    private static String between(Optional<Long> from, Optional<Long> to, SimRandom random)
+            throws BadValue {
+        if (from.isEmpty() || to.isEmpty()) {
+            throw BadValue.meaning(
+                    "'latest' cannot be the end of a range; write two times, such as 20s..40s");
+        }
+        return Quantities.DURATION.drawer().orElseThrow().draw(from.get(), to.get(), random);
+    }
+}

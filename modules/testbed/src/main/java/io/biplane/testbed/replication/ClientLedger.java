@@ -1,0 +1,96 @@
+package io.biplane.testbed.replication;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.raft.log.Entry;
+import io.biplane.sqlserver.change.WritesCommitted;
+import io.biplane.testbed.client.ClientConfig;
+import io.biplane.testbed.client.OperationListener;
+import io.biplane.testbed.client.Pending;
+import io.biplane.testbed.measure.Samples;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * How each operation of the loads ended, and at which time each acknowledged write committed.
+ * Instants count from the run's zero.
+ */
+public final class ClientLedger implements OperationListener {
+    private final UnaryOperator<String> gatewayOf;
+
+    /** By client, the last commit since it began its operation. */
+    private final Map<String, Commit> commits = new TreeMap<>();
+
+    private final List<Ended> ended = new ArrayList<>();
+
+    private record Commit(String gateway, Timestamp at) {}
+
+    /**
+     * @param gateway of an acknowledged operation; otherwise empty
+     * @param committedAt of an acknowledged write; of one with several transactions, that of the
+     *     last
+     * @param line of its invocation in the history, from 1
+     */
+    record Ended(
+            String load,
+            String client,
+            long dueAtNanos,
+            long sentAtNanos,
+            long doneAtNanos,
+            String gateway,
+            Optional<Timestamp> committedAt,
+            int line) {}
+
+    /** @param gatewayOf the node of a client's session, by the client's name */
+    public ClientLedger(Simulation simulation, UnaryOperator<String> gatewayOf) {
+        this.gatewayOf = gatewayOf;
+        simulation.trace().onMeasurement((host, measurement) -> {
+            // A session that its client has given up may still commit.
+            if (measurement instanceof WritesCommitted commit
+                    && host.equals(gatewayOf.apply(commit.client()))) {
+                commits.put(commit.client(), new Commit(host, commit.at()));
+            }
+        });
+    }
+
+    @Override
+    public void begins(ClientConfig client, Pending pending) {
+        if (pending.firstSentAtNanos() >= 0) {
+            commits.remove(client.name());
+        }
+    }
+
+    @Override
+    public void ended(
+            ClientConfig client,
+            Pending pending,
+            long atNanos,
+            Samples.Outcome outcome,
+            Entry entry) {
+        String gateway = outcome == Samples.Outcome.OK ? gatewayOf.apply(client.name()) : "";
+        ended.add(new Ended(
+                client.load().name(),
+                client.name(),
+                pending.dueAtNanos(),
+                pending.firstSentAtNanos(),
+                atNanos,
+                gateway,
+                Optional.ofNullable(commits.get(client.name()))
+                        .filter(commit ->
+                                pending.operation().writes() && commit.gateway().equals(gateway))
+                        .map(Commit::at),
+                entry.invokedLine()));
+    }
+
+    /** The operations of some loads, in the order in which they ended. */
+    List<Ended> of(List<String> loads) {
+        return ended.stream()
+                .filter(operation -> loads.contains(operation.load()))
+                .toList();
+    }
+}

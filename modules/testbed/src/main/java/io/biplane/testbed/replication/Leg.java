@@ -1,0 +1,140 @@
+package io.biplane.testbed.replication;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.recovery.change.ReplicationStatus;
+import io.biplane.recovery.ingestion.IngestionPlan;
+import io.biplane.recovery.ingestion.IngestionState;
+import io.biplane.recovery.ingestion.Ingestions;
+import io.biplane.recovery.ingestion.Phase;
+import io.biplane.sqlserver.record.JobRecord;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** One ingestion job of a stream: the first, or that of a failback. */
+public final class Leg {
+    private final long job;
+    private final String from;
+    private final String to;
+    private final IngestionPlan plan;
+    private final long beganAtNanos;
+
+    /** When each replicated time was stored. */
+    private final TreeMap<Timestamp, Long> checkpoints = new TreeMap<>();
+
+    private final List<Entered> statuses = new ArrayList<>();
+
+    /** Zero until a failover is requested. */
+    private Timestamp failoverTime = Timestamp.ZERO;
+
+    /** When the standby's virtual cluster became ready. */
+    private OptionalLong completedAtNanos = OptionalLong.empty();
+
+    /** When it became ready, or else its job ended. */
+    private long endedAtNanos = CommittedVersions.NEVER;
+
+    record Entered(ReplicationStatus status, long atNanos) {}
+
+    Leg(JobRecord job, String from, String to, long nowNanos) {
+        this.job = job.id();
+        this.from = from;
+        this.to = to;
+        this.plan = IngestionPlan.of(job);
+        this.beganAtNanos = nowNanos;
+    }
+
+    void onJob(JobRecord record, long nowNanos) {
+        if (endedAtNanos != CommittedVersions.NEVER) {
+            return;
+        }
+        if (record.status().isFinished()) {
+            endedAtNanos = nowNanos;
+            return;
+        }
+        IngestionState state = IngestionState.of(record);
+        if (state.phase() == Phase.REPLICATING) {
+            checkpoints.putIfAbsent(state.replicatedTime(), nowNanos);
+        }
+        failoverTime = state.failoverTime();
+        ReplicationStatus status = Ingestions.status(record);
+        if (statuses.isEmpty() || statuses.get(statuses.size() - 1).status() != status) {
+            statuses.add(new Entered(status, nowNanos));
+        }
+    }
+
+    void onReady(long nowNanos) {
+        if (completedAtNanos.isEmpty() && !failoverTime.isZero()) {
+            completedAtNanos = OptionalLong.of(nowNanos);
+            endedAtNanos = Math.min(endedAtNanos, nowNanos);
+        }
+    }
+
+    /** The id of the ingestion job. */
+    public long job() {
+        return job;
+    }
+
+    /** The source, such as {@code east.main}. */
+    public String from() {
+        return from;
+    }
+
+    /** The standby's virtual cluster. */
+    public String to() {
+        return to;
+    }
+
+    /** When it first had one of these statuses. */
+    public OptionalLong enteredAtNanos(ReplicationStatus... meant) {
+        return statuses.stream()
+                .filter(entered -> List.of(meant).contains(entered.status()))
+                .mapToLong(Entered::atNanos)
+                .findFirst();
+    }
+
+    /** Zero until the initial scan has ended. */
+    public Timestamp replicatedTime() {
+        return checkpoints.isEmpty() ? Timestamp.ZERO : checkpoints.lastKey();
+    }
+
+    /** Whether a {@code COMPLETE REPLICATION} has committed. */
+    public boolean hasFailoverTime() {
+        return !failoverTime.isZero();
+    }
+
+    /** Whether the failover is complete. */
+    public boolean isComplete() {
+        return completedAtNanos.isPresent();
+    }
+
+    IngestionPlan plan() {
+        return plan;
+    }
+
+    long beganAtNanos() {
+        return beganAtNanos;
+    }
+
+    long endedAtNanos() {
+        return endedAtNanos;
+    }
+
+    OptionalLong completedAtNanos() {
+        return completedAtNanos;
+    }
+
+    Timestamp failoverTime() {
+        return failoverTime;
+    }
+
+    NavigableMap<Timestamp, Long> checkpoints() {
+        return checkpoints;
+    }
+
+    List<Entered> statuses() {
+        return statuses;
+    }
+}

@@ -1,0 +1,215 @@
+package io.biplane.testbed.replication;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.recovery.change.ReplicationStatus;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.replication.ClientLedger.Ended;
+import io.biplane.testbed.result.StreamCourse;
+import io.biplane.testbed.result.StreamCourse.Outage;
+import io.biplane.testbed.verdict.Finding;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Checks and measures one stream at the end of a run. */
+public final class StreamAudit {
+    private final String stream;
+    private final List<Leg> legs;
+    private final List<LegComparison> comparisons = new ArrayList<>();
+    private final List<String> loads;
+    private final List<Ended> operations;
+    private final Zero zero;
+
+    /**
+     * The run's zero.
+     *
+     * @param wallNanos what a true clock showed then
+     */
+    public record Zero(long atNanos, long wallNanos) {}
+
+    /** @param loads the names of those that began on the stream's source */
+    public StreamAudit(
+            String stream, StreamWatch watch, ClientLedger ledger, List<String> loads, Zero zero) {
+        this.stream = stream;
+        this.legs = watch.legs(stream);
+        this.loads = List.copyOf(loads);
+        this.operations = ledger.of(loads);
+        this.zero = zero;
+        for (Leg leg : legs) {
+            long untilNanos = legs.stream()
+                    .filter(later -> later.to().equals(leg.from())
+                            && later.beganAtNanos() > leg.beganAtNanos())
+                    .mapToLong(Leg::beganAtNanos)
+                    .min()
+                    .orElse(CommittedVersions.NEVER);
+            comparisons.add(new LegComparison(
+                    leg,
+                    watch.committed(leg.from()),
+                    watch.committed(leg.to()),
+                    untilNanos,
+                    this::text));
+        }
+    }
+
+    private String text(Timestamp time) {
+        return String.format(Locale.ROOT, "%.3fs", sinceZero(time) / 1e9);
+    }
+
+    private long sinceZero(Timestamp time) {
+        return time.wallNanos() - zero.wallNanos();
+    }
+
+    private long sinceZero(long atNanos) {
+        return atNanos - zero.atNanos();
+    }
+
+    /** The check {@code standby_equal}. */
+    public Finding finding() {
+        List<String> compared = new ArrayList<>();
+        for (int i = 0; i < legs.size(); i++) {
+            Leg leg = legs.get(i);
+            LegComparison comparison = comparisons.get(i);
+            if (comparison.time().isZero()) {
+                continue;
+            }
+            Optional<Finding> broken = comparison
+                    .difference(operations)
+                    .map(found -> Finding.broken(
+                                    "in " + leg.to() + ", " + found.detail(),
+                                    sinceZero(found.atNanos()))
+                            .signed(found.kind()));
+            if (broken.isPresent()) {
+                return broken.get();
+            }
+            compared.add(leg.to() + " equals " + leg.from() + " at the "
+                    + (leg.isComplete() ? "failover" : "replicated") + " time "
+                    + text(comparison.time()) + " (" + comparison.rowCount() + " keys)");
+        }
+        return compared.isEmpty()
+                ? Finding.unknown("stream " + stream
+                        + (legs.isEmpty()
+                                ? " was never created"
+                                : " did not finish its initial scan"))
+                : Finding.held(String.join("; ", compared));
+    }
+
+    /** What happened until the run's end, which counts from its zero. */
+    public StreamCourse course(long endNanos) {
+        return new StreamCourse(
+                stream,
+                IntStream.range(0, legs.size())
+                        .filter(i -> sinceZero(legs.get(i).beganAtNanos()) <= endNanos)
+                        .mapToObj(i -> course(legs.get(i), comparisons.get(i), endNanos))
+                        .toList());
+    }
+
+    private StreamCourse.Leg course(Leg leg, LegComparison comparison, long runEndNanos) {
+        long endNanos = Math.min(runEndNanos, sinceZero(leg.endedAtNanos()));
+        List<StreamCourse.Status> statuses = new ArrayList<>();
+        long untilNanos = endNanos;
+        for (int i = leg.statuses().size() - 1; i >= 0; i--) {
+            Leg.Entered entered = leg.statuses().get(i);
+            if (sinceZero(entered.atNanos()) <= endNanos) {
+                statuses.add(
+                        0,
+                        new StreamCourse.Status(
+                                entered.status(), sinceZero(entered.atNanos()), untilNanos));
+                untilNanos = sinceZero(entered.atNanos());
+            }
+        }
+        long stoppedAtNanos = sinceZero(
+                leg.enteredAtNanos(ReplicationStatus.FAILING_OVER).orElse(CommittedVersions.NEVER));
+        return new StreamCourse.Leg(
+                leg.from(),
+                leg.to(),
+                leg.plan().isFailback(),
+                lag(leg, Math.min(endNanos, stoppedAtNanos)),
+                statuses,
+                leg
+                        .enteredAtNanos(
+                                ReplicationStatus.PENDING_FAILOVER, ReplicationStatus.FAILING_OVER)
+                        .stream()
+                        .map(this::sinceZero)
+                        .filter(atNanos -> atNanos <= endNanos)
+                        .mapToObj(atNanos -> failover(leg, comparison, atNanos, runEndNanos))
+                        .findFirst());
+    }
+
+    private List<StreamCourse.Lag> lag(Leg leg, long endNanos) {
+        List<StreamCourse.Lag> corners = new ArrayList<>();
+        leg.checkpoints().forEach((time, storedAtNanos) -> {
+            long fromNanos = sinceZero(storedAtNanos);
+            long untilNanos = Optional.ofNullable(leg.checkpoints().higherEntry(time))
+                    .map(next -> Math.min(endNanos, sinceZero(next.getValue())))
+                    .orElse(endNanos);
+            if (fromNanos <= endNanos) {
+                corners.add(new StreamCourse.Lag(fromNanos, fromNanos - sinceZero(time)));
+                corners.add(new StreamCourse.Lag(untilNanos, untilNanos - sinceZero(time)));
+            }
+        });
+        return corners;
+    }
+
+    private StreamCourse.Failover failover(
+            Leg leg, LegComparison comparison, long requestedAtNanos, long endNanos) {
+        return new StreamCourse.Failover(
+                requestedAtNanos,
+                sinceZero(leg.failoverTime()),
+                leg.completedAtNanos().stream()
+                        .map(this::sinceZero)
+                        .filter(atNanos -> atNanos <= endNanos)
+                        .mapToObj(atNanos -> completion(comparison, atNanos))
+                        .findFirst(),
+                loads.stream()
+                        .flatMap(load -> outage(leg, load, requestedAtNanos).stream())
+                        .max(Comparator.comparingLong(Outage::nanos)));
+    }
+
+    private StreamCourse.Completion completion(LegComparison comparison, long atNanos) {
+        return new StreamCourse.Completion(
+                atNanos,
+                comparison.writes(operations).size(),
+                comparison.lostWrites(operations).stream()
+                        .map(write -> new StreamCourse.LostWrite(
+                                write.load(),
+                                write.sentAtNanos(),
+                                write.doneAtNanos(),
+                                write.line()))
+                        .toList());
+    }
+
+    /**
+     * Time in which no operation was due does not count, so a light load shows no longer wait than
+     * it had.
+     */
+    private Optional<Outage> outage(Leg leg, String load, long requestedAtNanos) {
+        List<Ended> waited = new ArrayList<>();
+        long lastAnswerNanos = 0;
+        boolean isOver = false;
+        for (Ended operation : operations) {
+            if (isOver || !operation.load().equals(load)) {
+                continue;
+            }
+            isOver = operation.doneAtNanos() > requestedAtNanos
+                    && SimClusters.nameIn(operation.gateway()).equals(SimClusters.nameIn(leg.to()));
+            if (isOver || operation.gateway().isEmpty()) {
+                waited.add(operation);
+            } else {
+                waited.clear();
+                lastAnswerNanos = operation.doneAtNanos();
+            }
+        }
+        if (waited.isEmpty()) {
+            return Optional.empty();
+        }
+        long firstDueNanos = waited.stream().mapToLong(Ended::dueAtNanos).min().orElseThrow();
+        return Optional.of(new Outage(
+                Math.max(lastAnswerNanos, firstDueNanos),
+                waited.get(waited.size() - 1).doneAtNanos(),
+                isOver));
+    }
+}

@@ -1,0 +1,114 @@
+package io.biplane.testbed.result;
+
+import io.biplane.recovery.change.ReplicationStatus;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/**
+ * What happened to a replication stream. Instants count from the run's zero.
+ *
+ * @param legs its first ingestion job, and that of each failback
+ */
+@NullMarked
+public record StreamCourse(String name, List<Leg> legs) {
+    public StreamCourse {
+        legs = List.copyOf(legs);
+    }
+
+    /** The failovers that were requested, in order. */
+    public List<Failover> failovers() {
+        return legs.stream().flatMap(leg -> leg.failover().stream()).toList();
+    }
+
+    /**
+     * One ingestion job.
+     *
+     * @param from its source, such as {@code east.main}
+     * @param lag the corners of the lag's sawtooth; none until the initial scan ends, and none
+     *     after the stream has stopped for a failover
+     */
+    public record Leg(
+            String from,
+            String to,
+            boolean isFailback,
+            List<Lag> lag,
+            List<Status> statuses,
+            Optional<Failover> failover) {
+        public Leg {
+            lag = List.copyOf(lag);
+            statuses = List.copyOf(statuses);
+        }
+
+        /** The largest lag within a window, both ends included. */
+        public OptionalLong lagNanosMax(long fromNanos, long untilNanos) {
+            return IntStream.range(1, lag.size())
+                    .filter(i -> lag.get(i).atNanos() >= fromNanos
+                            && lag.get(i - 1).atNanos() <= untilNanos)
+                    .mapToObj(lag::get)
+                    .mapToLong(end -> end.nanos() - Math.max(0, end.atNanos() - untilNanos))
+                    .max();
+        }
+    }
+
+    /** How far the replicated time was behind at an instant. */
+    public record Lag(long atNanos, long nanos) {}
+
+    /** A status that the job had for a while. */
+    public record Status(ReplicationStatus status, long fromNanos, long untilNanos) {}
+
+    /**
+     * @param timeNanos the failover time
+     * @param completion empty if the run ended first
+     * @param outage the longest of all loads; empty if no operation was due after the old primary's
+     *     last answer
+     */
+    public record Failover(
+            long requestedAtNanos,
+            long timeNanos,
+            Optional<Completion> completion,
+            Optional<Outage> outage) {}
+
+    /**
+     * A complete failover, and what it lost.
+     *
+     * @param writes how many the old primary acknowledged
+     * @param lostWrites those of them that the standby lacks
+     */
+    public record Completion(long atNanos, long writes, List<LostWrite> lostWrites) {
+        public Completion {
+            lostWrites = List.copyOf(lostWrites);
+        }
+
+        /** From when the first lost write was sent until the last was acknowledged. */
+        public long rpoNanos() {
+            return lostWrites.stream()
+                            .mapToLong(LostWrite::acknowledgedAtNanos)
+                            .max()
+                            .orElse(0)
+                    - lostWrites.stream()
+                            .mapToLong(LostWrite::sentAtNanos)
+                            .min()
+                            .orElse(0);
+        }
+    }
+
+    /** @param line of its invocation in the history, from 1 */
+    public record LostWrite(String load, long sentAtNanos, long acknowledgedAtNanos, int line) {}
+
+    /**
+     * The wait of a load's clients between the two primaries.
+     *
+     * @param isOver whether the new primary answered; otherwise it ends with the load's last
+     *     operation
+     */
+    public record Outage(long fromNanos, long untilNanos, boolean isOver) {
+        public long nanos() {
+            return untilNanos - fromNanos;
+        }
+    }
+}
