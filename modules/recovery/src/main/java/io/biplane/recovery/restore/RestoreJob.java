@@ -40,7 +40,7 @@ public final class RestoreJob implements JobType {
 
     @Override
     public Promise<JobEnd> resume(JobContext job) {
-        RestorePlan plan = RestorePlan.of(job.record());
+        RestorePlan plan = RestorePlan.of(job);
         return BackupCollection.open(plan.uri(), job.control())
                 .flatMap(collection -> collection
                         .layer(plan.folder())
@@ -122,7 +122,7 @@ public final class RestoreJob implements JobType {
     @Override
     public Promise<Boolean> revert(JobContext job) {
         ControlContext context = job.control();
-        RestorePlan plan = RestorePlan.of(job.record());
+        RestorePlan plan = RestorePlan.of(job);
         if (plan.unit() == RestorePlan.Unit.VIRTUAL_CLUSTER) {
             return TenantData.abandon(context, plan.target());
         }

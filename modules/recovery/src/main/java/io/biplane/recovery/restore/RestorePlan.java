@@ -5,6 +5,7 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.format.Fields;
+import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.util.Map;
@@ -69,7 +70,14 @@ record RestorePlan(
         return out.toBytes();
     }
 
-    static RestorePlan of(JobRecord job) {
+    /** A virtual cluster restores into itself, whatever id a replicated job names for it. */
+    static RestorePlan of(JobContext job) {
+        TenantId owner = job.control().server().tenant();
+        RestorePlan stored = of(job.record());
+        return owner.isSystem() ? stored : stored.into(owner);
+    }
+
+    private static RestorePlan of(JobRecord job) {
         ByteReader in = new ByteReader(job.spec().payload());
         in.version(FORMAT);
         return new RestorePlan(

@@ -3,6 +3,7 @@ package io.biplane.sql.catalog;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.types.KeyEncoding;
+import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.SqlType;
 
 import java.util.List;
@@ -37,6 +38,16 @@ public final class CatalogKeys {
      */
     public static Key unleasable(Key tenantPrefix, long tableId) {
         return KeyEncoding.int8PrimaryKey(tenantPrefix, UNLEASABLE_TABLE_ID, tableId);
+    }
+
+    /**
+     * The descriptor that a marker is for. The marker's value does not say so in a replicated
+     * virtual cluster, where it has the source's prefix.
+     */
+    public static Key markedDescriptor(Key tenantPrefix, Key marker) {
+        Key markers = KeyEncoding.indexPrefix(
+                tenantPrefix, UNLEASABLE_TABLE_ID, KeyEncoding.PRIMARY_INDEX_ID);
+        return descriptor(tenantPrefix, new KeyReader(marker, markers.length()).varint());
     }
 
     /** All markers of {@link #unleasable}, followed by all descriptors. */

@@ -49,7 +49,8 @@ public final class GcJob implements JobType {
 
     @Override
     public Promise<JobEnd> resume(JobContext job) {
-        DroppedObject dropped = DroppedObject.of(job.record().spec());
+        DroppedObject dropped =
+                DroppedObject.of(job.record().spec(), job.control().server().tenant());
         if (dropped.isImmediate()) {
             return job.control()
                     .bulk()

@@ -57,11 +57,12 @@ public record DroppedObject(TenantId tenant, List<Long> tables, long index, bool
                 0);
     }
 
-    public static DroppedObject of(JobSpec job) {
+    /** @param owner runs the job; a replicated job names the source's id for it */
+    public static DroppedObject of(JobSpec job, TenantId owner) {
         ByteReader in = new ByteReader(job.payload());
         in.version(FORMAT);
         TenantId tenant = new TenantId(in.varint());
         List<Long> tables = Stream.generate(in::varint).limit(in.count(1)).toList();
-        return new DroppedObject(tenant, tables, in.varint(), in.bool());
+        return new DroppedObject(tables.isEmpty() ? tenant : owner, tables, in.varint(), in.bool());
     }
 }

@@ -70,14 +70,15 @@ record OwnRows(
             TenantId tenant,
             List<KvResponse> responses,
             SortedMap<NodeId, InstanceRecord> instances) {
-        Span descriptorSpan = CatalogKeys.descriptors(KeyEncoding.tenantPrefix(tenant.value()));
+        Key prefix = KeyEncoding.tenantPrefix(tenant.value());
+        Span descriptorSpan = CatalogKeys.descriptors(prefix);
         TreeMap<Key, Long> descriptors = new TreeMap<>();
         List<Key> unleasable = new ArrayList<>();
         for (KvResponse.Row row : ControlRows.rows(responses.get(1))) {
             if (descriptorSpan.contains(row.key())) {
                 descriptors.put(row.key(), DescriptorCodec.version(row.value()));
             } else {
-                unleasable.add(Key.wrap(row.value()));
+                unleasable.add(CatalogKeys.markedDescriptor(prefix, row.key()));
             }
         }
         TreeMap<Key, Long> leasable = new TreeMap<>(descriptors);
