@@ -74,7 +74,8 @@ class BytesAndAddressesTest {
 
     /**
      * Whoever speaks to a node names it to the {@code AddressBook}, which these two make. Gossip
-     * speaks to addresses before it knows whose they are, and so does who joins.
+     * speaks to addresses before it knows whose they are, and so does who joins. A replication call
+     * goes to a host of another cluster.
      */
     @Test
     void nodes_are_reached_through_the_address_book() {
@@ -83,7 +84,7 @@ class BytesAndAddressesTest {
                                         type.getMethodCallsFromSelf().stream(),
                                         type.getMethodReferencesFromSelf().stream())
                                 .anyMatch(access -> isSend(access.getTarget()))))
-                .containsExactly("ClockWatch", "Gossip", "JoinClient", "KvNode");
+                .containsExactly("ClockWatch", "Gossip", "JoinClient", "KvNode", "RpcCaller");
     }
 
     private static boolean isSend(CodeUnitAccessTarget target) {

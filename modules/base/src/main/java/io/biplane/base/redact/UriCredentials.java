@@ -14,9 +14,11 @@ public final class UriCredentials {
     private static final Pattern PARAMETER = Pattern.compile(
             "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD|SSLKEY|SSLCERT|SSLROOTCERT))\\w++=)[^&\\s'\"]+");
 
-    /** The password in {@code scheme://user:password@host}. It may contain an {@code @} itself. */
-    private static final Pattern USER_INFO =
-            Pattern.compile("(://[^/:@\\s'\"]*+:)[^?\\s'\"]+(?=@)");
+    /**
+     * The password in {@code scheme://user:password@host}. It may contain an {@code @} or an
+     * apostrophe.
+     */
+    private static final Pattern USER_INFO = Pattern.compile("(://[^/:@\\s'\"]*+:)[^?\\s\"]+(?=@)");
 
     private UriCredentials() {}
 

@@ -13,6 +13,7 @@ class SourceUriTest {
         "postgresql://u:secret@east.n1:26257/defaultdb?options=-ccluster%3Dsystem&sslmode=verify-full, secret, east.n1, 26257",
         "postgres://u:secret@east?options=-ccluster=system,      secret,     east,    26257",
         "postgresql://u:secret%40+%2F@[::1]:5432,                secret@+/,  [::1],   5432",
+        "postgresql://u:a'secret@east,                           a'secret,   east,    26257",
         "postgresql://u:a@secret@east_1/cluster:system/d,        a@secret,   east_1,  26257",
         "postgresql://east?user=u&password=secret&sslkey=secret, secret,     east,    26257",
     })

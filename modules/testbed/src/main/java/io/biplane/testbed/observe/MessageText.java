@@ -154,6 +154,7 @@ public final class MessageText {
                     "control-coordinator",
                     "control-peer",
                     "files",
+                    "rpc",
                     "admin-statement",
                     "tenant-server",
                     "virtual-clusters" -> Message.Layer.NODES;
