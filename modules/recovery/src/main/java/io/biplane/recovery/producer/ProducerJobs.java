@@ -132,8 +132,20 @@ public final class ProducerJobs {
             }
             return requireTenant(
                             transaction, state.tenant(), row -> row.dataState() == DataState.READY)
+                    .then(row -> checkHistory(row, job))
                     .map(row -> job);
         });
+    }
+
+    /** A failback removes versions that a stream from before it may have sent. */
+    private static void checkHistory(TenantRecord tenant, JobRecord job) {
+        if (tenant.replication()
+                .prior()
+                .filter(prior -> prior.activatedAt().wallNanos() > job.createdAtNanos())
+                .isPresent()) {
+            throw lost("the history of source tenant " + tenant.id().value()
+                    + " was rewritten by a failback");
+        }
     }
 
     /** Fails as a lost stream if the virtual cluster's row is missing or unfit. */

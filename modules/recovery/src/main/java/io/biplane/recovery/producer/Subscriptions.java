@@ -34,7 +34,7 @@ final class Subscriptions {
         this.context = context;
     }
 
-    /** Returns the subscription's id. Nothing is read before the first pull. */
+    /** Returns the subscription's id. */
     long open(TenantId tenant, SourceRequest.Subscribe request) {
         for (Frontier.Entry entry : request.spans()) {
             if (!TenantKeys.tables(tenant).contains(entry.span())) {

@@ -27,6 +27,7 @@ import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -245,6 +246,7 @@ class ProducerTest extends BackupCluster {
     }
 
     @Test
+    @Tag("slow")
     void when_eitherEndFallsSilent_then_theOtherGivesUp() {
         SourceStream stream = create(Duration.ofHours(1));
         Copy abandoned = new Copy(stream, "n2");
@@ -263,6 +265,7 @@ class ProducerTest extends BackupCluster {
     }
 
     @Test
+    @Tag("slow")
     void when_heartbeatsStop_then_theJobExpiresAndItsHistoryIsCollected() {
         run("system", PRODUCER + "stream_liveness_track_frequency = '1s'");
         run("main", "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 1");

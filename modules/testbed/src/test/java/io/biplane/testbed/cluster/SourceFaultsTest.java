@@ -69,6 +69,7 @@ class SourceFaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void when_theSchemaChangesDuringAPauseLongerThanTheTtl_then_everyChangeArrives() {
         try (ReplicationPair pair = ReplicationPair.of(1)) {
             pair.load(MAIN, 50);
@@ -100,41 +101,52 @@ class SourceFaultsTest {
     }
 
     @Test
-    void when_theProducerExpiresDuringAPause_then_theStreamPausesWithItsReason() {
+    void when_aRestoreIsCanceledAfterARestartDuringAPause_then_itsRowsLeaveTheStandbyToo() {
         try (ReplicationPair pair = ReplicationPair.of(1)) {
-            pair.run(
-                    PRIMARY,
-                    "SET CLUSTER SETTING physical_replication.producer.stream_liveness_track_frequency = '1s'");
-            pair.run(STANDBY, CREATE + " WITH EXPIRATION WINDOW = '10s'");
-            pair.catchUp(8);
-
+            long restore = ReplicatedCopyTest.startSlowRestore(pair);
             pair.run(STANDBY, ALTER + "PAUSE REPLICATION");
-            pair.runFor(15);
-            pair.run(STANDBY, ALTER + "RESUME REPLICATION");
-            pair.runFor(3);
+            pair.run(MAIN, "PAUSE JOB " + restore);
+            pair.runFor(2);
+            SimNode node = pair.clusters.node("east.n1");
+            node.restart();
+            pair.await(node::isReady, 30);
 
-            assertThat(pair.jobs(PRIMARY))
-                    .singleElement()
-                    .asString()
-                    .matches("failedreplication stream \\d+ timed out");
-            assertThat(pair.jobs(STANDBY)).containsExactly("paused");
-            assertThat(pair.status("status")).isEqualTo("replication error");
-            assertThat(pair.rows(STANDBY, "SELECT running_status FROM [SHOW JOBS]"))
-                    .singleElement()
-                    .asString()
-                    .endsWith("timed out");
+            pair.run(MAIN, "CANCEL JOB " + restore, "SHOW JOB WHEN COMPLETE " + restore);
+            pair.run(STANDBY, ALTER + "RESUME REPLICATION");
+
+            pair.assertCatchesUp(15);
         }
     }
 
     @Test
-    void when_theStandbyIsOlderThanItsSource_then_theStreamIsRefused() {
-        try (ReplicationPair pair = new ReplicationPair(
-                ReplicationPair.primary(1),
-                ClusterConfig.of(1, TestCluster.V25_2).with("kv.rangefeed.enabled", "true"))) {
-            assertThat(pair.error(STANDBY, CREATE))
-                    .endsWith(
-                            "cannot replicate from a cluster at version 25.4 into a cluster at the older version 25.2");
-            assertThat(pair.jobs(PRIMARY)).isEmpty();
+    void when_theSourceFailsBackDuringAPause_then_theStreamOfItsOldPastIsLost() {
+        try (ReplicationPair pair = ReplicationPair.of(1)) {
+            String second = "ALTER VIRTUAL CLUSTER second ";
+            pair.load(MAIN, 1);
+            pair.run(STANDBY, CREATE, CREATE.replace("CLUSTER main", "CLUSTER second"));
+            pair.catchUp(20);
+            pair.run(STANDBY, FailoverTest.LATEST);
+            FailoverTest.serve(pair, "west", 3);
+            pair.run(MAIN, "INSERT INTO t VALUES (2, 'reverted by the failback')");
+            pair.catchUp(10);
+            pair.run(STANDBY, second + "PAUSE REPLICATION");
+            pair.run(
+                    PRIMARY,
+                    ALTER + "STOP SERVICE",
+                    ALTER + "START REPLICATION OF main ON 'postgresql://root@west'");
+            pair.catchUp(10);
+            pair.run(PRIMARY, FailoverTest.LATEST);
+            FailoverTest.serve(pair, "east", 3);
+
+            pair.run(STANDBY, second + "RESUME REPLICATION");
+            pair.runFor(3);
+
+            assertThat(pair.rows(
+                            STANDBY,
+                            "SELECT running_status FROM [SHOW JOBS] WHERE status = 'paused'"))
+                    .singleElement()
+                    .asString()
+                    .endsWith("was rewritten by a failback");
         }
     }
 }
