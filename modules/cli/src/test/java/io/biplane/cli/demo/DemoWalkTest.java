@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,9 +22,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md} and {@code docs/backup.md},
- * command by command, with psql where it is installed; the first with a client of our own elsewhere
- * and in nightly builds, which knows no passwords.
+ * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md}, {@code docs/backup.md} and
+ * {@code docs/replication.md}, command by command, with psql where it is installed; the first with
+ * a client of our own elsewhere and in nightly builds, which knows no passwords.
  */
 @Timeout(600)
 class DemoWalkTest {
@@ -102,8 +103,22 @@ class DemoWalkTest {
                 .doesNotContain("hush");
     }
 
+    @Test
+    @Tag("slow")
+    void when_psqlIsInstalled_then_itFailsOverToAStandbyAndBack() throws Exception {
+        assumeTrue(isInstalled("psql"));
+        follow("replication.md", "fail over and back", true);
+
+        assertThat(Files.readString(
+                        folder.resolve("failover.session"), StandardCharsets.ISO_8859_1))
+                .contains("replicator:stand-in-")
+                .doesNotContain("wingspan", "demo:demo");
+    }
+
     private void follow(String file, String walk, boolean withPsql) throws Exception {
-        Map<String, String> variables = new TreeMap<>(Map.of("$HOME", folder.toString()));
+        // A name is expanded before any name that is its prefix.
+        Map<String, String> variables = new TreeMap<>(Comparator.reverseOrder());
+        variables.put("$HOME", folder.toString());
         int commands = 0;
         try (LiveCommand demo = new LiveCommand(folder, withPsql)) {
             for (Step step : steps(file, walk)) {

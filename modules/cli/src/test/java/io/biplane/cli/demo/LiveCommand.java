@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,6 +38,11 @@ final class LiveCommand implements AutoCloseable {
     /** The port that the documentation has for the first node. */
     private static final int DOCUMENTED = 26_257;
 
+    /** The same for the standby's first node. */
+    private static final int DOCUMENTED_STANDBY = 26_357;
+
+    private static final Pattern ADDRESS = Pattern.compile("(?<=@127\\.0\\.0\\.1:)\\d+");
+
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
     private final Path folder;
@@ -45,6 +51,7 @@ final class LiveCommand implements AutoCloseable {
     private final Printed printed = new Printed();
     private final List<Thread> commands = new ArrayList<>();
     private int firstPort;
+    private int firstStandbyPort;
 
     /** Of the demo that was started last. */
     private PipedOutputStream keyboard = new PipedOutputStream();
@@ -63,7 +70,8 @@ final class LiveCommand implements AutoCloseable {
             notifyAll();
         }
 
-        synchronized void await(Pattern expected, String command) throws InterruptedException {
+        synchronized MatchResult await(Pattern expected, String command)
+                throws InterruptedException {
             long end = System.nanoTime() + PATIENCE_NANOS;
             Matcher matcher = expected.matcher(text);
             while (!matcher.find(seen)) {
@@ -75,6 +83,7 @@ final class LiveCommand implements AutoCloseable {
                 matcher = expected.matcher(text);
             }
             seen = matcher.end();
+            return matcher.toMatchResult();
         }
     }
 
@@ -115,6 +124,12 @@ final class LiveCommand implements AutoCloseable {
             Matcher port = Pattern.compile(":(\\d+)/").matcher(Files.readString(url));
             assertThat(port.find()).isTrue();
             firstPort = Integer.parseInt(port.group(1)) + 1;
+            if (all.contains("--standby")) {
+                Pattern balancer =
+                        Pattern.compile("(?s)\\G(?=.*?# Cluster standby.*?\\(lb\\).*?:(\\d+)/)");
+                firstStandbyPort =
+                        Integer.parseInt(printed.await(balancer, "demo").group(1)) + 1;
+            }
         } else {
             command.join();
         }
@@ -160,12 +175,23 @@ final class LiveCommand implements AutoCloseable {
 
     /** The same, but returns what psql prints; {@code flags} ends with the flag for a command. */
     String query(String url, String flags, String sql) throws IOException, InterruptedException {
-        Matcher port = Pattern.compile(":(\\d+)/").matcher(url);
+        Matcher port = ADDRESS.matcher(url);
         assertThat(port.find()).as(url).isTrue();
-        int real = Integer.parseInt(port.group(1)) - DOCUMENTED + firstPort;
         return hasPsql
-                ? fromPsql(url.replace(port.group(), ":" + real + "/"), flags, sql)
-                : fromOurOwn(real, url.replaceFirst(".*%3D([^&]*).*", "$1"), sql);
+                ? fromPsql(withRealPorts(url), flags, withRealPorts(sql))
+                : fromOurOwn(realPort(port), url.replaceFirst(".*%3D([^&]*).*", "$1"), sql);
+    }
+
+    private String withRealPorts(String text) {
+        return ADDRESS.matcher(text).replaceAll(port -> String.valueOf(realPort(port)));
+    }
+
+    /** A load balancer's port is one below that of its first node. */
+    private int realPort(MatchResult documented) {
+        int port = Integer.parseInt(documented.group());
+        return port >= DOCUMENTED_STANDBY - 1
+                ? port - DOCUMENTED_STANDBY + firstStandbyPort
+                : port - DOCUMENTED + firstPort;
     }
 
     private static String fromPsql(String url, String flags, String sql)
