@@ -175,12 +175,12 @@ public final class Loads {
     }
 
     /** The nodes of a load's region, then the others in groups of equal mean latency. */
-    private List<List<String>> nearest(LoadConfig load, SimCluster cluster) {
+    private List<List<String>> nearest(LoadConfig load) {
         if (load.region().isEmpty()) {
             return List.of();
         }
         TreeMap<Long, List<String>> groups = new TreeMap<>();
-        for (SimNode node : cluster.machines()) {
+        for (SimNode node : clusterOf(load).machines()) {
             long distance = isRemoteNode(node.name(), load.region())
                     ? simulation
                             .network()
@@ -256,7 +256,12 @@ public final class Loads {
     }
 
     private SimCluster clusterOf(LoadConfig load) {
-        return clusters.of(load(load.name()).virtualCluster());
+        return clusters.of(homeOf(load));
+    }
+
+    /** Where its clients connect now. */
+    private String homeOf(LoadConfig load) {
+        return load(load.name()).virtualCluster();
     }
 
     /**
@@ -277,7 +282,7 @@ public final class Loads {
         return Behaviors.setup(context -> {
             for (int i = 0; i < told.clients(); i++) {
                 if (told.hasWork(i)) {
-                    ClientConfig config = clientConfig(told, load.virtualCluster(), i);
+                    ClientConfig config = clientConfig(told, i);
                     load.add(
                             i,
                             context.spawn(
@@ -289,15 +294,15 @@ public final class Loads {
         });
     }
 
-    private ClientConfig clientConfig(LoadConfig load, String virtualCluster, int number) {
-        SimCluster cluster = clusters.of(virtualCluster);
+    private ClientConfig clientConfig(LoadConfig load, int number) {
+        SimCluster cluster = clusterOf(load);
         return new ClientConfig(
                 load,
-                clusters.addressOf(virtualCluster),
+                clusters.addressOf(homeOf(load)),
                 number,
                 isSecure.test(cluster) ? Greeting.SECURE : Greeting.INSECURE,
                 balancerOf(cluster),
-                nearest(load, cluster),
+                nearest(load),
                 zeroNanos);
     }
 
@@ -314,8 +319,7 @@ public final class Loads {
      */
     public void move(Load load, String virtualCluster) {
         if (!areOver) {
-            load.moveTo(
-                    virtualCluster, number -> clientConfig(load.config(), virtualCluster, number));
+            load.moveTo(virtualCluster, number -> clientConfig(load.config(), number));
         }
     }
 
@@ -443,9 +447,7 @@ public final class Loads {
     private boolean read(LoadConfig load, long process, ClientOperation operation) {
         append(load, process, operation, HistoryEvent.Type.INVOKE, operation.invoked(), "");
         StatementResult result = new Statements(clusterOf(load))
-                .run(
-                        clusters.addressOf(load(load.name()).virtualCluster()),
-                        inlined(operation.first()));
+                .run(clusters.addressOf(homeOf(load)), inlined(operation.first()));
         if (result.isSuccess()) {
             Object value = observed(operation, result)
                     .orElseThrow(() -> new IllegalArgumentException(
@@ -488,7 +490,7 @@ public final class Loads {
                 operation.f(),
                 value,
                 "",
-                load(load.name()).virtualCluster(),
+                homeOf(load),
                 load.name(),
                 error,
                 atNanos));
