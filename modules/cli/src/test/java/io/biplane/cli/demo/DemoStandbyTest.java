@@ -85,6 +85,28 @@ class DemoStandbyTest {
     }
 
     @Test
+    @Tag("slow")
+    void when_thereIsALoad_then_itRunsOnThePrimary() {
+        Session session = new Session();
+
+        int code = session.run(
+                "demo",
+                "--standby",
+                "--nodes",
+                "1",
+                "--with-load",
+                "-e",
+                "\\time run 2s",
+                "-e",
+                "\\demo ls");
+
+        assertThat(code).as(session.err()).isZero();
+        assertThat(session.out())
+                .containsPattern("primary.n1 .* 25.2 +8 ")
+                .containsPattern("standby.n1 .* 25.2 +0 ");
+    }
+
+    @Test
     void when_aScenarioHasThreeClusters_then_itIsRefused() throws IOException {
         Path scenario = Files.writeString(
                 folder.resolve("three.yaml"),

@@ -93,8 +93,9 @@ record DemoScenario(String text, List<ClusterSpec> clusters) {
                                         .or(() -> release),
                                 isSecure)));
         if (cluster.hasLoad()) {
-            text.append("load:\n  kv: { virtual_cluster: ")
-                    .append(cluster.standby().isPresent() ? "primary." : "")
+            text.append("load:\n  kv: { ")
+                    .append(cluster.standby().isPresent() ? "cluster: primary, " : "")
+                    .append("virtual_cluster: ")
                     .append(virtualCluster(cluster.layout()))
                     .append(", workload: kv, clients: 8, rate: 100/s }\n");
             text.append("horizon: " + LOAD_LASTS + "\n");
