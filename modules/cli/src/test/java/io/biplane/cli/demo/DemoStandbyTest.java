@@ -107,6 +107,39 @@ class DemoStandbyTest {
     }
 
     @Test
+    @Tag("slow")
+    void when_aScenarioHasAStream_then_thePromptCanFailItOver() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("pair.yaml"), """
+                scenario: a pair
+                clusters:
+                  east: { nodes: 1, replication: 1, storage: heap }
+                  west: { nodes: 1, replication: 1, storage: heap }
+                streams: { dr: { from: east.main, to: west.main } }
+                """);
+        Session session = new Session();
+
+        int code = session.run(
+                "demo",
+                "--scenario",
+                scenario.toString(),
+                "-e",
+                "CREATE TABLE kept (k INT PRIMARY KEY)",
+                "-e",
+                "\\time run 40s",
+                "-e",
+                "\\fault failover: dr",
+                "-e",
+                "\\time run 60s",
+                "-e",
+                "\\vc use west.main",
+                "-e",
+                "SHOW TABLES");
+
+        assertThat(code).as(session.out() + session.err()).isZero();
+        assertThat(session.out()).containsSubsequence("go to west.main", "kept");
+    }
+
+    @Test
     void when_aScenarioHasThreeClusters_then_itIsRefused() throws IOException {
         Path scenario = Files.writeString(
                 folder.resolve("three.yaml"),

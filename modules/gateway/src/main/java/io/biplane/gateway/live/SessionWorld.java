@@ -49,7 +49,10 @@ final class SessionWorld implements AutoCloseable {
         this.run = new LiveRun(scenario, news);
         SimClusters clusters = run.clusters();
         uris.applyTo(clusters);
-        clusters.addresses().aliasesOnly();
+        if (scenario.streams().isEmpty()) {
+            // The streams of a scenario address their sources by name.
+            clusters.addresses().aliasesOnly();
+        }
         LinkSpec link = LinkSpec.of(scenario.environment().network().clients());
         Map<SimCluster, String> homes = new LinkedHashMap<>();
         for (int i = 0; i < clusters.all().size(); i++) {

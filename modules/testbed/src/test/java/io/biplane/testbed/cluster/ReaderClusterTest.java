@@ -5,9 +5,21 @@ import static io.biplane.testbed.cluster.ReplicationPair.PRIMARY;
 import static io.biplane.testbed.cluster.ReplicationPair.STANDBY;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.kv.api.BatchAnswer;
+import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.TxnId;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kvserver.replica.Replica;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.testbed.hostile.Intruder;
 import io.biplane.testbed.invariant.TenantIsolation;
@@ -17,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** The reader virtual cluster of a standby. */
 class ReaderClusterTest {
@@ -93,6 +106,61 @@ class ReaderClusterTest {
             catchUp(pair);
             assertThat(pair.rows(READER, "SELECT n FROM t")).containsExactly("7");
             assertThat(pair.rows(READER, "SELECT now()")).isEqualTo(time);
+        }
+    }
+
+    @Test
+    void when_theReadersTimeMoves_then_anOpenTransactionKeepsItsOwn() {
+        try (ReplicationPair pair = withReader(1)) {
+            TestClient client = TestClient.create(pair.sim, "client");
+            client.connect("west.n1", "main-readonly");
+            String count = "SELECT count(*) FROM t";
+            client.execute("SET default_transaction_read_only = off");
+            client.execute("BEGIN READ WRITE");
+            assertThat(client.execute(count).rows().get(0).value(0)).isEqualTo(30L);
+
+            pair.run(MAIN, "DELETE FROM t WHERE k > 10");
+            catchUp(pair);
+
+            assertThat(client.execute(count).rows().get(0).value(0)).isEqualTo(30L);
+            assertThat(client.execute("DELETE FROM t").error().orElseThrow().code())
+                    .isEqualTo("25006");
+            client.execute("ROLLBACK");
+            assertThat(client.execute(count).rows().get(0).value(0)).isEqualTo(10L);
+        }
+    }
+
+    @Test
+    void when_aReplicaGetsAReadersBatch_then_theInvariantAllowsOnlyReadsOfItsStandby() {
+        try (ReplicationPair pair = withReader(1)) {
+            TenantIsolation isolation = pair.clusters.named("west").watchTenantIsolation();
+            ActorRef<BatchAnswer> replyTo =
+                    TestClient.create(pair.sim, "client").ref();
+            BiConsumer<Integer, KvRequest> deliver =
+                    (tenant, request) -> isolation.onEvent(new TraceEvent.Delivery(
+                            1,
+                            "west.n1",
+                            "/user/replica",
+                            new Replica.Execute(
+                                    new BatchRequest(
+                                            new TenantId(tenant),
+                                            new TxnId(1, 1, 1),
+                                            Timestamp.ZERO,
+                                            Timestamp.ZERO,
+                                            List.of(request)),
+                                    1,
+                                    replyTo)));
+            Key standby = TenantKeys.table(new TenantId(3), 104);
+            Key other = TenantKeys.table(new TenantId(5), 104);
+
+            deliver.accept(4, new KvRequest.Get(standby));
+
+            assertThatThrownBy(() -> deliver.accept(4, new KvRequest.Delete(standby)))
+                    .hasMessageContaining("with Delete");
+            assertThatThrownBy(() -> deliver.accept(4, new KvRequest.Get(other)))
+                    .hasMessageContaining("/Tenant/5");
+            assertThatThrownBy(() -> deliver.accept(5, new KvRequest.Get(standby)))
+                    .hasMessageContaining("/Tenant/3");
         }
     }
 
