@@ -6,11 +6,17 @@ import static io.biplane.testbed.cluster.ReplicationPair.STANDBY;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.node.files.ObjectStore;
 import io.biplane.recovery.change.ReplicationChange;
+import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.sqlserver.record.JobTable;
+import io.biplane.storage.engine.Version;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +30,9 @@ class FailoverTest {
     static final String ALTER = "ALTER VIRTUAL CLUSTER main ";
     static final String LATEST = ALTER + "COMPLETE REPLICATION TO LATEST";
     static final String COUNT = "SELECT count(*) FROM t";
+
+    private static final int RANGES = 30;
+    private static final Span COPY = TenantKeys.span(new TenantId(3));
 
     private ReplicationPair pair;
 
@@ -206,29 +215,79 @@ class FailoverTest {
         assertThat(store.objects().keySet()).containsExactlyElementsOf(files);
     }
 
-    /** The paused node holds a revert, or the whole rest of its attempt, until after the start. */
-    @Test
-    @Tag("slow")
-    void when_theCoordinatorIsPausedAsItReverts_then_itRemovesNoWriteOfTheNewPrimary() {
-        replicating(3);
-        pair.run(STANDBY, LATEST);
-        pair.runUntil(
-                () -> !pair.changes(ReplicationChange.FailoverStarted.class).isEmpty(), 5);
+    private List<Version> stored(Span span) {
+        return pair.clusters.named("west").storedTables().versions(span).toList();
+    }
+
+    private void onEachRange(String virtualCluster, String statement) {
+        for (int k = 1; k <= RANGES; k++) {
+            pair.run(virtualCluster, statement + " WHERE k = " + k);
+        }
+    }
+
+    /** Pauses the job's node when it has reverted the first of many deletes, and returns it. */
+    private SimNode pauseWhileReverting(int nodeCount) {
+        pair = ReplicationPair.of(nodeCount);
+        pair.load("east.main", RANGES);
+        pair.run(
+                "east.main",
+                "ALTER TABLE t SPLIT AT SELECT g FROM generate_series(2, " + RANGES + ") g");
+        pair.run(STANDBY, CREATE);
+        Timestamp time = pair.catchUp(30);
+        onEachRange("east.main", "DELETE FROM t");
+        pair.catchUp(10);
+        int versionCount = stored(COPY).size();
+        pair.run(STANDBY, completeTo(time));
+        pair.runUntil(() -> stored(COPY).size() < versionCount, 5);
         SimNode coordinator = pair.changes.stream()
                 .filter(event -> event.change() instanceof ReplicationChange.FailoverStarted)
                 .map(event -> pair.clusters.named("west").node(event.host()))
                 .findFirst()
                 .orElseThrow();
         coordinator.host().pause();
+        return coordinator;
+    }
+
+    /** Whether the job has stored a revert that has begun and is not finished. */
+    private boolean isRevertPartlyStored() {
+        JobTable jobs = new JobTable(TenantId.SYSTEM);
+        return stored(JobTable.span(TenantId.SYSTEM)).stream()
+                .map(row -> IngestionState.of(jobs.read(row.key(), row.value())).reverted())
+                .anyMatch(reverted -> !reverted.isEmpty() && !reverted.equals(List.of(COPY)));
+    }
+
+    @Test
+    @Tag("slow")
+    void when_theNodeDiesAfterACheckpointOfTheRevert_then_theNextAttemptFinishesIt() {
+        SimNode node = pauseWhileReverting(1);
+        pair.runFor(16);
+        node.host().resume();
+        pair.runUntil(this::isRevertPartlyStored, 10);
+        assertThat(stored(COPY)).as("not yet reverted").anyMatch(Version::tombstone);
+
+        node.kill();
+        node.boot();
+        pair.runUntil(node::isReady, 30);
+        serve(20);
+
+        assertThat(pair.rows("west.main", COUNT)).containsExactly(String.valueOf(RANGES));
+    }
+
+    /** The resumed node sends its next reverts before it learns that the job was adopted. */
+    @Test
+    @Tag("slow")
+    void when_theCoordinatorIsPausedAsItReverts_then_itRemovesNoWriteOfTheNewPrimary() {
+        SimNode coordinator = pauseWhileReverting(3);
         pair.runFor(10);
         serve(60);
-        pair.run("west.main", "INSERT INTO t VALUES (11, 'in service')");
+        onEachRange("west.main", "UPDATE t SET v = 'in service'");
 
         coordinator.host().resume();
         pair.runFor(15);
 
         assertThat(pair.changes(SqlServerChange.JobAdopted.class)).isNotEmpty();
-        assertThat(pair.rows("west.main", COUNT)).containsExactly("11");
+        assertThat(pair.rows("west.main", COUNT + " WHERE v = 'in service'"))
+                .containsExactly(String.valueOf(RANGES));
         assertThat(pair.jobs(STANDBY)).containsExactly("succeeded", "running");
     }
 }

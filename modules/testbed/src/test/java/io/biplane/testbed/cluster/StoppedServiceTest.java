@@ -8,6 +8,7 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.session.StatementResult;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ class StoppedServiceTest {
 
     /** n4 and n5 are a quorum of the virtual cluster's ranges, but cannot read the system's. */
     @Test
+    @Tag("slow")
     void when_nodesWithLeaderLeasesAreCutOff_then_theModeIsNotNoneWhileTheyCommit() {
         List<NodeConfig> nodes = IntStream.rangeClosed(1, 5)
                 .mapToObj(n -> NodeConfig.of(n).at(n <= 3 ? "east" : "west", "z" + n))
