@@ -7,6 +7,7 @@ import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
 import io.biplane.recovery.producer.ProducerJobs;
+import io.biplane.recovery.reader.Readers;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceStream;
@@ -38,6 +39,9 @@ import java.util.Optional;
 final class StreamCreation {
     /** A producer that is not reached in this time is left to expire. Our choice. */
     private static final Duration RELEASE_WAIT = Duration.ofSeconds(5);
+
+    /** Above 0, which the job uses to empty the destination. */
+    private static final long FIRST_EPOCH = 1;
 
     private final ControlContext context;
     private final ReplicationStatement.Create statement;
@@ -120,7 +124,15 @@ final class StreamCreation {
                                                     ReplicatedSpans.of(plan.sourceTenant()),
                                                     options.retentionOrDefault()),
                                             description);
-                                }))
+                                })
+                                .flatMap(destination -> options.hasReader()
+                                        ? Readers.add(
+                                                        context,
+                                                        transaction,
+                                                        destination,
+                                                        statement.name().text())
+                                                .map(added -> destination)
+                                        : Promise.ready(destination)))
                 .then(destination -> ingestions.created(id, destination))
                 .map(destination -> true);
     }
@@ -135,7 +147,7 @@ final class StreamCreation {
                 stream.id(),
                 stream.start(),
                 false,
-                0);
+                FIRST_EPOCH);
     }
 
     /**
@@ -145,7 +157,10 @@ final class StreamCreation {
         if (error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
             return Promise.failed(error);
         }
-        boolean isIgnored = statement.isIfNotExists() && error.state() == SqlState.DUPLICATE_OBJECT;
+        // The name that is taken may also be the reader's.
+        boolean isIgnored = statement.isIfNotExists()
+                && error.state() == SqlState.DUPLICATE_OBJECT
+                && error.message().contains('"' + statement.name().text() + '"');
         return release(context, source, stream.id())
                 .flatMap(released -> isIgnored ? Promise.ready(false) : Promise.failed(error));
     }
