@@ -195,7 +195,16 @@ record FaultWindows(List<FaultWindow> steps) {
                         Subject.ACTOR);
             case CLOCK -> List.of(Subject.CLOCK);
             case DISK -> List.of(Subject.DISK);
-            case LEASE, LEADERSHIP, LATCH, FLOW, DESCRIPTOR_LEASE, STAGE, BACKLOG, REFUSAL, STEP ->
+            case LEASE,
+                    LEADERSHIP,
+                    LATCH,
+                    LOCK,
+                    FLOW,
+                    DESCRIPTOR_LEASE,
+                    STAGE,
+                    BACKLOG,
+                    REFUSAL,
+                    STEP ->
                 List.of(
                         Subject.PROCESSOR,
                         Subject.ACTOR,

@@ -26,7 +26,7 @@ final class PathWaits {
             String machine = machine(step);
             String group = switch (step.part()) {
                 case READ, SYNC -> "disk " + machine;
-                case LEASE, REFUSED, LATCH, QUORUM, DESCRIPTOR_LEASE, STAGE ->
+                case LEASE, REFUSED, LATCH, LOCK, QUORUM, DESCRIPTOR_LEASE, STAGE ->
                     step.part() + " " + step.about();
                 case CONNECT, QUEUE, MORE -> step.part().toString();
                 default -> "machine " + machine;

@@ -256,7 +256,7 @@ public final class Reasons {
         }
         return path.steps().stream()
                 .filter(step -> switch (step.part()) {
-                    case LEASE, REFUSED, LATCH, EVALUATE, QUORUM -> true;
+                    case LEASE, REFUSED, LATCH, LOCK, EVALUATE, QUORUM -> true;
                     default -> false;
                 })
                 .map(Step::about)
@@ -277,6 +277,7 @@ public final class Reasons {
             case CONNECT -> connect(step);
             case QUORUM -> machines.quorum(step);
             case LATCH -> latch(step);
+            case LOCK -> one(step, Kind.LOCK, "another transaction held a lock in " + step.about());
             case REFUSED -> refusals.refused(step);
             case LEASE -> refusals.onItsWay(step);
             case STAGE ->

@@ -213,6 +213,7 @@ final class PathReader {
             case WAIT_FOR_LEASE -> Optional.of(Part.LEASE);
             case WAIT_FOR_LATCH -> Optional.of(Part.LATCH);
             case LATCH_FREED -> Optional.empty();
+            case WAIT_FOR_LOCK -> Optional.of(Part.LOCK);
             case EVALUATE -> Optional.of(Part.EVALUATE);
             case READ -> Optional.of(Part.READ);
             case REPLICATE -> Optional.of(Part.PROPOSE);
@@ -226,7 +227,7 @@ final class PathReader {
 
     private String about(StageReached mark, Part part) {
         return switch (part) {
-            case LEASE, LATCH, EVALUATE, QUORUM, REFUSED -> {
+            case LEASE, LATCH, LOCK, EVALUATE, QUORUM, REFUSED -> {
                 Object about =
                         mark.about() instanceof Behind behind ? behind.range() : mark.about();
                 range = rangeNames.apply(SimClusters.beside(mark.host(), about));

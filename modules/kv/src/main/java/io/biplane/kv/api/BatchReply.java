@@ -40,6 +40,24 @@ public sealed interface BatchReply {
         }
     }
 
+    /**
+     * The batch waits for a lock or an intent, and keeps its place if it is sent again at once. The
+     * sender does that, so this reply does not reach its caller.
+     *
+     * @param holders those that have been in its way for long enough to suspect a deadlock
+     */
+    record Waiting(List<TxnMeta> holders) implements BatchReply {
+        public Waiting {
+            holders = List.copyOf(holders);
+        }
+    }
+
+    /** The key is locked, and the batch may not wait, or has waited for its lock timeout. */
+    record LockNotAvailable(Key key, boolean isTimeout) implements BatchReply {}
+
+    /** A locking read has its locks, but the key has a newer version: read again at {@code at}. */
+    record WriteTooOld(Key key, Timestamp at) implements BatchReply {}
+
     /** A conditional write met another value. */
     record ConditionFailed(Key key, Optional<byte[]> actual) implements BatchReply {}
 

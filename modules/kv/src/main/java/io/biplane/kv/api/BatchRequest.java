@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param epoch the fencing token of a virtual cluster's write, or of a request that rewrites its
  *     history; see {@link KvRequest.Fence}
  * @param meta the transaction, if it holds locks or intents. The batch does not wait for those
+ * @param locking with a strength, the batch needs {@code meta} and may hold only gets and scans
  */
 public record BatchRequest(
         TenantId tenant,
@@ -34,7 +35,8 @@ public record BatchRequest(
         List<KvRequest> requests,
         Timestamp deadline,
         long epoch,
-        Optional<TxnMeta> meta) {
+        Optional<TxnMeta> meta,
+        Locking locking) {
     public BatchRequest {
         requests = List.copyOf(requests);
         if (requests.isEmpty()) {
@@ -44,6 +46,24 @@ public record BatchRequest(
             throw new IllegalArgumentException(
                     "a paged request, or one about a range, must be alone in its batch");
         }
+        if (locking.strength() != Locking.Strength.NONE
+                && (meta.isEmpty() || !requests.stream().allMatch(KvRequest::returnsRows))) {
+            throw new IllegalArgumentException(
+                    "a locking read needs a transaction, and can only get and scan");
+        }
+    }
+
+    /** A batch that takes no lock. */
+    public BatchRequest(
+            TenantId tenant,
+            TxnId txn,
+            Timestamp readAt,
+            Timestamp uncertainTo,
+            List<KvRequest> requests,
+            Timestamp deadline,
+            long epoch,
+            Optional<TxnMeta> meta) {
+        this(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, Locking.NONE);
     }
 
     /** A batch of a transaction that holds nothing. */
@@ -80,12 +100,31 @@ public record BatchRequest(
     }
 
     public BatchRequest withEpoch(long token) {
-        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, token, meta);
+        return new BatchRequest(
+                tenant, txn, readAt, uncertainTo, requests, deadline, token, meta, locking);
     }
 
     public BatchRequest withMeta(TxnMeta holder) {
         return new BatchRequest(
-                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, Optional.of(holder));
+                tenant,
+                txn,
+                readAt,
+                uncertainTo,
+                requests,
+                deadline,
+                epoch,
+                Optional.of(holder),
+                locking);
+    }
+
+    public BatchRequest withLocking(Locking how) {
+        return new BatchRequest(
+                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, how);
+    }
+
+    /** Whether it locks the rows that it returns. */
+    public boolean isLockingRead() {
+        return locking.strength() != Locking.Strength.NONE;
     }
 
     /** Whether it is one range's part of a commit over ranges, staged at {@link #readAt}. */

@@ -223,6 +223,32 @@ public sealed interface KvRequest {
      */
     record Resolve(Span span, TxnId txn, Timestamp commitAt) implements OfTxn {}
 
+    /**
+     * Concerns what a leaseholder keeps in memory about locks. It is the only request of its batch,
+     * and takes no latch.
+     */
+    sealed interface OfLocks extends KvRequest {}
+
+    /**
+     * Leaves word at a transaction's anchor of who waits for it, directly or through others.
+     * Answered by {@link KvResponse.Waiters}.
+     *
+     * @param waiters empty to ask only
+     */
+    record Probe(TxnMeta txn, List<WaitEdge> waiters) implements OfLocks {
+        public Probe {
+            waiters = List.copyOf(waiters);
+        }
+    }
+
+    /** The locks in a span and their queues. Answered by {@link KvResponse.Locks}. */
+    record QueryLocks(Span span) implements OfLocks, Paged {}
+
+    /** Whether it is a get or a scan. */
+    default boolean returnsRows() {
+        return this instanceof Get || this instanceof Scan;
+    }
+
     /** Whether it writes the value of one key. */
     default boolean writesRow() {
         return this instanceof Put
@@ -258,12 +284,13 @@ public sealed interface KvRequest {
                 || this instanceof Refresh
                 || this instanceof Export
                 || this instanceof Feed
+                || this instanceof OfLocks
                 || isAboutRange();
     }
 
     /** Whether it must be the only request of its batch. */
     default boolean isAlone() {
-        return isAboutRange() || this instanceof Paged;
+        return isAboutRange() || this instanceof Paged || this instanceof OfLocks;
     }
 
     /** Whether it concerns a range as a whole. */

@@ -19,6 +19,9 @@ final class KvRequestSpans {
         if (request instanceof KvRequest.Resolve resolve) {
             return resolve.span();
         }
+        if (request instanceof KvRequest.QueryLocks query) {
+            return query.span();
+        }
         if (request instanceof KvRequest.Export export) {
             return export.span();
         }
@@ -61,6 +64,9 @@ final class KvRequestSpans {
         }
         if (request instanceof KvRequest.OfRecord ofRecord) {
             return ofRecord.txn().anchor();
+        }
+        if (request instanceof KvRequest.Probe probe) {
+            return probe.txn().anchor();
         }
         if (request instanceof KvRequest.QueryIntent query) {
             return query.key();

@@ -1,6 +1,7 @@
 package io.biplane.kv.api;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 
@@ -93,6 +94,25 @@ public sealed interface KvResponse {
 
     /** Answer to the query for an intent. */
     record IntentState(boolean isFound) implements KvResponse {}
+
+    /** Answer to a probe: the chains of waiting transactions that lead to its transaction. */
+    record Waiters(List<WaitEdge> edges) implements KvResponse {
+        public Waiters {
+            edges = List.copyOf(edges);
+        }
+    }
+
+    /**
+     * Answer to the query for locks.
+     *
+     * @param locks by key; the holders of a key first, then its queue in order
+     * @param resume the end of the range, if the span goes further
+     */
+    record Locks(RangeId range, List<LockState> locks, Optional<Key> resume) implements KvResponse {
+        public Locks {
+            locks = List.copyOf(locks);
+        }
+    }
 
     /** One live key. */
     record Row(Key key, byte[] value) {}

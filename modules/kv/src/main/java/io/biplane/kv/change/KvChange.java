@@ -4,8 +4,10 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.kv.api.TxnId;
 import io.biplane.settings.kv.ClockText;
 
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Locale;
 
@@ -61,6 +63,19 @@ public sealed interface KvChange extends StateChange {
         @Override
         public List<Field> fields() {
             return Field.listOf("range", range);
+        }
+    }
+
+    /** A transaction has found itself in a cycle of waits, and aborts to break it. */
+    record TxnDeadlocked(TxnId txn, TxnId waitedFor) implements KvChange {
+        @Override
+        public String kind() {
+            return "txn.deadlocked";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("txn", txn, "waited_for", waitedFor);
         }
     }
 

@@ -11,6 +11,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 
@@ -40,12 +41,15 @@ public final class BatchCodec {
     private static final int FEED = 30;
     private static final int REVERT = 17;
     private static final int FENCE = 18;
+    private static final int PROBE = 50;
+    private static final int QUERY_LOCKS = 51;
 
     /** Flags for the optional fields at the end of a batch. */
     private static final int HAS_DEADLINE = 1;
 
     private static final int HAS_EPOCH = 2;
     private static final int HAS_META = 4;
+    private static final int HAS_LOCKING = 8;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -62,9 +66,11 @@ public final class BatchCodec {
             out.endSection(start);
         }
         boolean hasDeadline = !batch.deadline().equals(Timestamp.MAX);
+        boolean hasLocking = !batch.locking().equals(Locking.NONE);
         out.u8((hasDeadline ? HAS_DEADLINE : 0)
                 | (batch.epoch() > 0 ? HAS_EPOCH : 0)
-                | (batch.meta().isPresent() ? HAS_META : 0));
+                | (batch.meta().isPresent() ? HAS_META : 0)
+                | (hasLocking ? HAS_LOCKING : 0));
         if (hasDeadline) {
             out.timestamp(batch.deadline());
         }
@@ -72,6 +78,9 @@ public final class BatchCodec {
             out.varint(batch.epoch());
         }
         batch.meta().ifPresent(meta -> TxnCodec.write(out, meta));
+        if (hasLocking) {
+            LockCodec.write(out, batch.locking());
+        }
     }
 
     private static void write(ByteWriter out, KvRequest request) {
@@ -129,6 +138,10 @@ public final class BatchCodec {
         } else if (request instanceof KvRequest.Fence fence) {
             write(out.u8(FENCE), fence.span());
             out.varint(fence.epoch());
+        } else if (request instanceof KvRequest.Probe probe) {
+            LockCodec.writeEdges(TxnCodec.write(out.u8(PROBE), probe.txn()), probe.waiters());
+        } else if (request instanceof KvRequest.QueryLocks query) {
+            write(out.u8(QUERY_LOCKS), query.span());
         } else if (request instanceof KvRequest.OfTxn ofTxn) {
             TxnCodec.write(out, ofTxn);
         } else {
@@ -162,14 +175,16 @@ public final class BatchCodec {
             in.endSection(outer);
         }
         int flags = in.u8();
-        if (flags > (HAS_DEADLINE | HAS_EPOCH | HAS_META)) {
+        if (flags > (HAS_DEADLINE | HAS_EPOCH | HAS_META | HAS_LOCKING)) {
             throw new CorruptDataException(Reason.MALFORMED, "unknown batch flags " + flags);
         }
         Timestamp deadline = (flags & HAS_DEADLINE) != 0 ? in.timestamp() : Timestamp.MAX;
         long epoch = (flags & HAS_EPOCH) != 0 ? in.varint() : 0;
         Optional<TxnMeta> meta =
                 (flags & HAS_META) != 0 ? Optional.of(TxnCodec.readMeta(in)) : Optional.empty();
-        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta);
+        Locking locking = (flags & HAS_LOCKING) != 0 ? LockCodec.readLocking(in) : Locking.NONE;
+        return new BatchRequest(
+                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, locking);
     }
 
     private static KvRequest readRequest(ByteReader in) {
@@ -203,6 +218,8 @@ public final class BatchCodec {
             case CLEAR -> new KvRequest.Clear(readSpan(in), in.timestamp(), in.bool());
             case REVERT -> new KvRequest.Revert(readSpan(in), in.timestamp(), in.timestamp());
             case FENCE -> new KvRequest.Fence(readSpan(in), in.varint());
+            case PROBE -> new KvRequest.Probe(TxnCodec.readMeta(in), LockCodec.readEdges(in));
+            case QUERY_LOCKS -> new KvRequest.QueryLocks(readSpan(in));
             default -> TxnCodec.readRequest(kind, in);
         };
     }

@@ -32,6 +32,9 @@ public final class ReplyCodec {
     private static final int BEFORE_GC_THRESHOLD = 13;
     private static final int REJECTED = 14;
     private static final int TXN_ABORTED = 15;
+    private static final int WAITING = 16;
+    private static final int LOCK_NOT_AVAILABLE = 17;
+    private static final int WRITE_TOO_OLD = 18;
 
     private static final int VALUE = 1;
     private static final int ROWS = 2;
@@ -42,6 +45,8 @@ public final class ReplyCodec {
     private static final int FEED_PAGE = 30;
     private static final int TXN_STATE = 40;
     private static final int INTENT_STATE = 41;
+    private static final int WAITERS = 50;
+    private static final int LOCKS = 51;
 
     /** Length and kind of a response. */
     private static final int RESPONSE_BYTES_MIN = 2;
@@ -76,6 +81,12 @@ public final class ReplyCodec {
             out.u8(BEFORE_GC_THRESHOLD).timestamp(late.readAt()).timestamp(late.threshold());
         } else if (reply instanceof BatchReply.Uncertain uncertain) {
             out.u8(UNCERTAIN).timestamp(uncertain.at());
+        } else if (reply instanceof BatchReply.Waiting waiting) {
+            LockCodec.writeHolders(out.u8(WAITING), waiting.holders());
+        } else if (reply instanceof BatchReply.LockNotAvailable locked) {
+            out.u8(LOCK_NOT_AVAILABLE).varKey(locked.key()).bool(locked.isTimeout());
+        } else if (reply instanceof BatchReply.WriteTooOld newer) {
+            out.u8(WRITE_TOO_OLD).varKey(newer.key()).timestamp(newer.at());
         } else {
             writeRefusal(out, reply);
         }
@@ -123,6 +134,11 @@ public final class ReplyCodec {
             TxnCodec.write(out.u8(TXN_STATE), state.record());
         } else if (response instanceof KvResponse.IntentState state) {
             out.u8(INTENT_STATE).bool(state.isFound());
+        } else if (response instanceof KvResponse.Waiters waiters) {
+            LockCodec.writeEdges(out.u8(WAITERS), waiters.edges());
+        } else if (response instanceof KvResponse.Locks page) {
+            LockCodec.writeStates(out.u8(LOCKS).varint(page.range().value()), page.locks());
+            writeResume(out, page.resume());
         } else if (response instanceof KvResponse.Done) {
             out.u8(DONE);
         } else if (response instanceof KvResponse.RangeInfo info) {
@@ -172,6 +188,9 @@ public final class ReplyCodec {
             case BEFORE_GC_THRESHOLD ->
                 new BatchReply.BeforeGcThreshold(in.timestamp(), in.timestamp());
             case UNCERTAIN -> new BatchReply.Uncertain(in.timestamp());
+            case WAITING -> new BatchReply.Waiting(LockCodec.readHolders(in));
+            case LOCK_NOT_AVAILABLE -> new BatchReply.LockNotAvailable(in.varKey(), in.bool());
+            case WRITE_TOO_OLD -> new BatchReply.WriteTooOld(in.varKey(), in.timestamp());
             case UNAUTHORIZED -> new BatchReply.Unauthorized(in.text());
             case UNAVAILABLE -> new BatchReply.Unavailable(in.text());
             case CLOCK_UNTRUSTED -> new BatchReply.ClockUntrusted(in.text());
@@ -221,6 +240,10 @@ public final class ReplyCodec {
             case PROGRESS -> new KvResponse.Progress(readResume(in));
             case TXN_STATE -> new KvResponse.TxnState(TxnCodec.readRecord(in));
             case INTENT_STATE -> new KvResponse.IntentState(in.bool());
+            case WAITERS -> new KvResponse.Waiters(LockCodec.readEdges(in));
+            case LOCKS ->
+                new KvResponse.Locks(
+                        new RangeId(in.varint()), LockCodec.readStates(in), readResume(in));
             case DONE -> KvResponse.Done.INSTANCE;
             case RANGE_INFO ->
                 new KvResponse.RangeInfo(

@@ -157,7 +157,12 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         this.core = core;
         this.services = services;
         this.coordinator = new Coordinator(
-                this::route, setup.tenant(), setup.self(), clock, services::monotonicNanos);
+                this::route,
+                setup.tenant(),
+                setup.self(),
+                clock,
+                services::monotonicNanos,
+                services::emit);
         this.pusher = new Pusher(this::route, setup.tenant(), setup.self());
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
         services.transport()
@@ -332,6 +337,11 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                         route.mayProxy()));
             } else if (output instanceof RouterOutput.Finish finish) {
                 callers.remove(finish.sendId()).then().accept(finish.result());
+            } else if (output instanceof RouterOutput.Waiting waiting) {
+                core.onWaitDecided(
+                        waiting.sendId(),
+                        coordinator.onWaiting(waiting.batch(), waiting.holders()),
+                        services.monotonicNanos());
             } else if (output instanceof RouterOutput.Located located) {
                 Locate question = questions.remove(located.sendId());
                 question.replyTo().tell(new Located(question.requestId(), located.places()));

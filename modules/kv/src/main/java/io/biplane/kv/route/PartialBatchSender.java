@@ -267,7 +267,10 @@ final class PartialBatchSender {
             }
             return Optional.empty();
         }
-        if (reply instanceof BatchReply.Ok) {
+        if (reply instanceof BatchReply.Waiting && !inTime) {
+            return Optional.empty();
+        }
+        if (reply instanceof BatchReply.Ok || reply instanceof BatchReply.Waiting) {
             cache.learnLeaseholder(
                     partial.range(), Optional.of(answer.leaseholder().orElse(attempt.target())));
         } else if (partial.batch.writes() && !inTime) {
@@ -287,13 +290,16 @@ final class PartialBatchSender {
 
     /** The reply, unless it says that nothing was done and that is not sure. */
     private static BatchReply surely(PartialBatch partial, BatchReply reply) {
-        if (reply instanceof BatchReply.Ok || partial.doubt() == PartialBatch.Doubt.NONE) {
+        if (reply instanceof BatchReply.Ok
+                || reply instanceof BatchReply.Waiting
+                || partial.doubt() == PartialBatch.Doubt.NONE) {
             return reply;
         }
         boolean evaluated = reply instanceof BatchReply.ConditionFailed
                 || reply instanceof BatchReply.RefreshFailed
                 || reply instanceof BatchReply.DeadlineExceeded
                 || reply instanceof BatchReply.BeforeGcThreshold
+                || reply instanceof BatchReply.LockNotAvailable
                 || reply instanceof BatchReply.Uncertain;
         // Evaluated anew, behind whatever the earlier attempt did: had it taken effect, the batch's
         // id would be known.

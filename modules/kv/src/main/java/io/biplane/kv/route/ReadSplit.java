@@ -132,7 +132,8 @@ final class ReadSplit {
                         Timestamp.MAX,
                         // Of all reads, only a follower's depends on the epoch.
                         batch.isHistorical() ? batch.epoch() : 0,
-                        batch.meta()));
+                        batch.meta(),
+                        batch.locking()));
     }
 
     private static KvRequest piece(Item item, Span range) {
@@ -215,6 +216,7 @@ final class ReadSplit {
                 batch.requests(),
                 Timestamp.MAX,
                 0,
-                batch.meta()));
+                batch.meta(),
+                batch.locking()));
     }
 }

@@ -27,7 +27,9 @@ import io.biplane.settings.registry.SettingScope;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -65,7 +67,11 @@ final class RouterCore {
     private static final class Send {
         private final long id;
         private final BatchRequest batch;
-        private final long beganAtNanos;
+        /** When it was sent, or last heard that it waits for a lock. */
+        private long beganAtNanos;
+        /** The partial batch that waits for a lock, until {@link #onWaitDecided}. */
+        private Optional<PartialBatch> waiting = Optional.empty();
+
         private Optional<ReadSplit> split = Optional.empty();
         private int openParts;
         /** What partial batches that are over have left open. */
@@ -83,7 +89,9 @@ final class RouterCore {
     private final ClockDoor door;
     private final RangeCache cache = new RangeCache();
     private final PartialBatchSender partials;
-    private final TreeMap<Long, Send> sends = new TreeMap<>();
+    /** In the order in which their patience ends. */
+    private final Map<Long, Send> sends = new LinkedHashMap<>();
+
     private final Locator locator = new Locator();
 
     /** Sends that wait for the range of a key; in order. */
@@ -141,7 +149,11 @@ final class RouterCore {
         deadline = Math.min(deadline, locator.nextDeadlineNanos(patienceNanos()));
         return sends.isEmpty()
                 ? deadline
-                : Math.min(deadline, sends.firstEntry().getValue().beganAtNanos + patienceNanos());
+                : Math.min(deadline, oldest().beganAtNanos + patienceNanos());
+    }
+
+    private Send oldest() {
+        return sends.values().iterator().next();
     }
 
     private long patienceNanos() {
@@ -237,7 +249,8 @@ final class RouterCore {
                 batch.requests(),
                 Timestamp.MAX,
                 0,
-                batch.meta());
+                batch.meta(),
+                batch.locking());
     }
 
     private void advanceSplit(Send send, long nowNanos) {
@@ -307,6 +320,9 @@ final class RouterCore {
             // Else each new attempt would begin below the value, until this clock has got there.
             door.admits(uncertain.at(), sender(answer));
         }
+        if (answer.reply() instanceof BatchReply.WriteTooOld newer) {
+            door.admits(newer.at(), sender(answer));
+        }
         if (!(answer.reply() instanceof BatchReply.Ok ok)) {
             return answer;
         }
@@ -345,11 +361,41 @@ final class RouterCore {
             return;
         }
         BatchReply reply = ((PartialBatchSender.Answered) result).reply();
-        if (partial.purpose instanceof PartialBatch.Purpose.Piece piece) {
+        if (reply instanceof BatchReply.Waiting waiting) {
+            onWaiting(send, partial, waiting, nowNanos);
+        } else if (partial.purpose instanceof PartialBatch.Purpose.Piece piece) {
             onPiece(send, piece.part(), reply, nowNanos);
         } else {
             send.doubt = partial.doubt();
             finish(send, reply);
+        }
+    }
+
+    /** The leaseholder is alive and has the batch in a queue, so the patience begins anew. */
+    private void onWaiting(
+            Send send, PartialBatch partial, BatchReply.Waiting reply, long nowNanos) {
+        send.doubt = partial.doubt();
+        send.waiting = Optional.of(partial);
+        send.beganAtNanos = nowNanos;
+        sends.remove(send.id);
+        sends.put(send.id, send);
+        outputs.add(new RouterOutput.Waiting(send.id, send.batch, reply.holders()));
+    }
+
+    /** Sends a waiting batch again, or ends it with {@code failure}. */
+    void onWaitDecided(long sendId, Optional<BatchReply> failure, long nowNanos) {
+        Send send = sends.get(sendId);
+        if (send == null) {
+            return; // it was stopped
+        }
+        PartialBatch last = send.waiting.orElseThrow();
+        send.waiting = Optional.empty();
+        if (failure.isPresent()) {
+            fail(send, failure.get());
+        } else {
+            partials.start(
+                    partials.partial(sendId, last.batch, last.purpose, last.range(), last.doubt()),
+                    nowNanos);
         }
     }
 
@@ -359,13 +405,20 @@ final class RouterCore {
             partIsOver(send, nowNanos);
         } else if (reply instanceof BatchReply.Uncertain uncertain
                 && send.batch.readAt().isZero()) {
-            // The time was chosen here, so it may be chosen again, above the value met.
-            partials.cancel(send.id);
-            send.split = send.split.map(split -> split.again(uncertain.at()));
-            advanceSplit(send, nowNanos);
+            readAgain(send, uncertain.at(), nowNanos);
+        } else if (reply instanceof BatchReply.WriteTooOld newer
+                && send.batch.readAt().isZero()) {
+            readAgain(send, newer.at(), nowNanos);
         } else {
             finish(send, reply);
         }
+    }
+
+    /** The time was chosen here, so it may be chosen again, above the value met. */
+    private void readAgain(Send send, Timestamp at, long nowNanos) {
+        partials.cancel(send.id);
+        send.split = send.split.map(split -> split.again(at));
+        advanceSplit(send, nowNanos);
     }
 
     private void partIsOver(Send send, long nowNanos) {
@@ -456,7 +509,7 @@ final class RouterCore {
     /** Time has passed. */
     void onTimer(long nowNanos) {
         while (!sends.isEmpty()) {
-            Send oldest = sends.firstEntry().getValue();
+            Send oldest = oldest();
             if (oldest.beganAtNanos + patienceNanos() > nowNanos) {
                 break;
             }

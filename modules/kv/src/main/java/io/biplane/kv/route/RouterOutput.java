@@ -4,6 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.txn.Routed;
 
 import java.util.List;
@@ -23,6 +24,10 @@ sealed interface RouterOutput {
 
     /** Tell the caller of {@code sendId} where its spans are. */
     record Located(long sendId, List<KvClient.Place> places) implements RouterOutput {}
+
+    /** A batch waits for a lock. Answer at once with {@link RouterCore#onWaitDecided}. */
+    record Waiting(long sendId, BatchRequest batch, List<TxnMeta> holders)
+            implements RouterOutput {}
 
     /** Record in the trace. */
     record Emit(StateChange change) implements RouterOutput {}

@@ -117,7 +117,8 @@ final class ParallelCommit {
                 group,
                 batch.deadline(),
                 batch.epoch(),
-                Optional.of(txn.meta));
+                Optional.of(txn.meta),
+                batch.locking());
         inFlight++;
         router.send(part, routed -> {
             isInDoubt |= routed.isInDoubt();

@@ -236,6 +236,19 @@ public sealed interface KvServerChange extends StateChange {
         }
     }
 
+    /** A request has begun to wait for a row lock. */
+    record LockWaited(TxnId txn, RangeId range) implements KvServerChange {
+        @Override
+        public String kind() {
+            return "lock.waited";
+        }
+
+        @Override
+        public List<Field> fields() {
+            return Field.listOf("txn", txn, "range", range);
+        }
+    }
+
     /** A push has aborted a transaction that had expired, or that lost a conflict. */
     record TxnPushed(TxnId txn, RangeId range) implements KvServerChange {
         @Override

@@ -148,6 +148,14 @@ public final class BatchEvaluator {
         return batch.writes() ? write(batch, now) : read(batch, now);
     }
 
+    /** Evaluates a {@linkplain BatchRequest#isLockingRead locking read} of this range's keys. */
+    public Evaluation lock(BatchRequest batch, LockingRead.Locks locks, Timestamp now) {
+        return garbage.refusal(batch.readAt())
+                .map(Evaluation::failed)
+                .orElseGet(
+                        () -> new LockingRead(engine, intents, batch, locks, now).evaluate(cache));
+    }
+
     private Evaluation export(KvRequest.Export export, Pages page, Timestamp upTo) {
         if (upTo.isZero()) {
             return Evaluation.failed(new BatchReply.Rejected("an export needs a read time"));

@@ -1,5 +1,6 @@
 package io.biplane.kvserver.evaluate;
 
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.storage.engine.WriteBatch;
@@ -18,10 +19,6 @@ import java.util.Optional;
  */
 public record Evaluation(
         BatchReply reply, Optional<WriteBatch> effect, Timestamp at, List<Intent> blockedBy) {
-    /** The reply to a batch that does not wait for an intent any longer. */
-    public static final BatchReply BLOCKED = new BatchReply.Unavailable(
-            "the intent of another transaction was not resolved in time");
-
     public Evaluation(BatchReply reply, Optional<WriteBatch> effect, Timestamp at) {
         this(reply, effect, at, List.of());
     }
@@ -33,7 +30,16 @@ public record Evaluation(
     }
 
     static Evaluation blocked(List<Intent> intents) {
-        return new Evaluation(BLOCKED, Optional.empty(), Timestamp.ZERO, intents);
+        return new Evaluation(
+                new BatchReply.LockNotAvailable(intents.get(0).key(), false),
+                Optional.empty(),
+                Timestamp.ZERO,
+                intents);
+    }
+
+    /** Nothing was done, because the key is locked. The batch may queue for it. */
+    public static Evaluation locked(Key key) {
+        return failed(new BatchReply.LockNotAvailable(key, false));
     }
 
     static Evaluation failed(BatchReply reply) {

@@ -47,6 +47,9 @@ public final class Latches {
             return enter(
                     List.of(), List.of()); // the closed timestamp accounts for writes in flight
         }
+        if (batch.requests().get(0) instanceof KvRequest.OfLocks) {
+            return enter(List.of(), List.of());
+        }
         List<Span> reads = new ArrayList<>();
         List<Span> writes = new ArrayList<>();
         for (KvRequest request : batch.requests()) {

@@ -112,6 +112,7 @@ final class Pass {
                 !(request instanceof KvRequest.Admin
                         || request instanceof KvRequest.RangeStats
                         || request instanceof KvRequest.OfTxn
+                        || request instanceof KvRequest.OfLocks
                         || request instanceof KvRequest.Paged),
                 "a request that must be alone is evaluated with others");
         throw InvariantViolation.noCase(request.getClass());

@@ -455,6 +455,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             onDescriptor(change.descriptor(), isNews);
         } else if (trigger instanceof Trigger.Split split) {
             splitter.onApplied(split, applied.command().orElseThrow().id());
+            requests.onSplit(split.right());
             reporter.available(split.left());
             proposer.onGeneration(split.left().generation());
         } else if (trigger instanceof Trigger.EnforceSplit change) {

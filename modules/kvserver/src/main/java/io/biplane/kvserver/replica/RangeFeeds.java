@@ -154,7 +154,7 @@ final class RangeFeeds {
                 .in(span).stream()
                         .filter(intent -> !intent.at().isAfter(closed))
                         .toList();
-        IntentWaits.pushHolders(context, late, holder -> false);
+        Pushes.pushHolders(context, late, holder -> false);
         return late.stream()
                 .map(intent -> Timestamp.of(intent.at().wallNanos() - 1))
                 .min(Comparator.naturalOrder())

@@ -9,6 +9,7 @@ import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.closed.ReceivedUpdates;
 import io.biplane.kvserver.command.Outgoing;
+import io.biplane.kvserver.lock.SplitLocks;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.storage.engine.Engine;
 
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
  * @param services its machine
  * @param engine its store; each replica touches only its own span and records
  * @param spans which replica owns which keys of the engine
+ * @param splitLocks the locks of new ranges whose replicas have not started
  * @param closed what the side transport has delivered
  * @param views what replicas read without messages
  * @param settings what does not change
@@ -32,6 +34,7 @@ public record ReplicaNode(
         HostServices services,
         Engine engine,
         StoreSpans spans,
+        SplitLocks splitLocks,
         ReceivedUpdates closed,
         NodeViews views,
         ReplicaSettings settings,

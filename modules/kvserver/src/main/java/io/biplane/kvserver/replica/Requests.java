@@ -55,7 +55,7 @@ import java.util.function.LongConsumer;
  * </pre>
  *
  * <p>What was evaluated waits for the disk when it read what the block cache does not have. What
- * has met an intent waits in {@link IntentWaits}, and then starts again.
+ * has met a lock or an intent waits in {@link Waits}, and then starts again.
  */
 final class Requests {
     /** What requests need of their replica. */
@@ -84,7 +84,7 @@ final class Requests {
     private final Collector collector;
     private final Closer closer;
     private final RangeFeeds feeds;
-    private final IntentWaits waits;
+    private final Waits waits;
     private final TxnSweeper sweeper;
     private final Host host;
     /** Has {@link #onRead} called with a ticket in a turn of the replica. */
@@ -114,7 +114,7 @@ final class Requests {
         this.splitter = splitter;
         this.closer = closer;
         this.feeds = new RangeFeeds(context, closer);
-        this.waits = new IntentWaits(context);
+        this.waits = new Waits(context, this::answer);
         this.sweeper = new TxnSweeper(context, leasing, host);
         this.context = context;
         this.group = group;
@@ -163,12 +163,17 @@ final class Requests {
         return feeds;
     }
 
+    void onSplit(RangeDescriptor right) {
+        waits.onSplit(right);
+    }
+
     boolean isIdle() {
         return parked.isEmpty() && latches.size() == 0 && waits.isEmpty();
     }
 
     /** Takes a batch. */
     void execute(Replica.Execute execute) {
+        waits.onArrival(execute.batch());
         if (group.state().isEmpty()) {
             answer(execute, new BatchReply.RangeKeyMismatch(List.of()));
             return;
@@ -238,6 +243,7 @@ final class Requests {
      */
     private boolean needsNoLease(BatchRequest batch) {
         return FollowerReads.isEligible(batch, context.node().views().settings())
+                && !batch.isLockingRead()
                 && !batch.readAt().isAfter(closer.closed())
                 && !group.isInstalling()
                 && evaluator.hasHistoryFor(batch)
@@ -305,9 +311,17 @@ final class Requests {
 
     /** Evaluates until no ticket is granted; a loop, because each release may grant more. */
     private void evaluateGranted() {
+        readmit(waits.takeWoken());
         while (!granted.isEmpty()) {
             long ticket = granted.poll();
             evaluate(ticket, waiting.remove(ticket));
+            readmit(waits.takeWoken());
+        }
+    }
+
+    private void readmit(List<Replica.Execute> batches) {
+        for (Replica.Execute execute : batches) {
+            admit(new Parked(execute, context.nowNanos() + patienceNanos()));
         }
     }
 
@@ -367,7 +381,7 @@ final class Requests {
             return;
         }
         Evaluation evaluation =
-                evaluator.evaluate(execute.batch(), state.descriptor(), clock().now());
+                waits.evaluate(evaluator, execute.batch(), state.descriptor(), clock().now());
         if (needsLease) {
             context.observer().serves(context.self(), state, evaluation.at());
             if (context.services().isMeasuring()) {
@@ -453,9 +467,8 @@ final class Requests {
     }
 
     private void carryOut(long ticket, Replica.Execute execute, Evaluation evaluation) {
-        if (!evaluation.blockedBy().isEmpty()) {
-            waits.add(execute, evaluation.blockedBy());
-            reached(ReplicaStage.WAIT_FOR_LOCK, execute);
+        if (evaluation.reply() instanceof BatchReply.LockNotAvailable locked) {
+            waits.add(execute, locked.key(), evaluation.blockedBy());
             release(ticket);
         } else if (evaluation.effect().isEmpty()) {
             answer(execute, evaluation.reply());
@@ -528,9 +541,7 @@ final class Requests {
 
     private void resumeWaits() {
         if (!waits.isEmpty()) {
-            waits.takeReady(leasing.holds())
-                    .forEach(execute ->
-                            admit(new Parked(execute, context.nowNanos() + patienceNanos())));
+            readmit(leasing.holds() ? waits.takeResolved() : waits.takeAll());
             evaluateGranted();
         }
     }
@@ -538,9 +549,7 @@ final class Requests {
     /** Continues the rangefeed requests that have waited for their pages. */
     void resumeFeeds() {
         if (!feeds.isEmpty()) {
-            feeds.takeDue(leasing.holds())
-                    .forEach(execute ->
-                            admit(new Parked(execute, context.nowNanos() + patienceNanos())));
+            readmit(feeds.takeDue(leasing.holds()));
             evaluateGranted();
         }
     }
@@ -556,9 +565,8 @@ final class Requests {
                 parked.add(each);
             }
         }
+        waits.tick(nowNanos);
         resumeWaits();
-        waits.takeExpired(nowNanos).forEach(execute -> answer(execute, Evaluation.BLOCKED));
-        waits.push(nowNanos);
         // The last first, so that none is granted what the others let go of.
         while (!waiting.isEmpty() && isBreakerTripped()) {
             Map.Entry<Long, Replica.Execute> last = waiting.pollLastEntry();
@@ -606,7 +614,7 @@ final class Requests {
         reading.values().forEach(each -> refuse(each.execute(), Optional.empty()));
         reading.clear();
         granted.clear();
-        waits.takeReady(false).forEach(execute -> refuse(execute, Optional.empty()));
+        waits.takeAll().forEach(execute -> refuse(execute, Optional.empty()));
         feeds.takeDue(false).forEach(execute -> refuse(execute, Optional.empty()));
     }
 
@@ -623,6 +631,7 @@ final class Requests {
         Optional<RangeDescriptor> descriptor = group.state().map(RangeState::descriptor);
         Optional<NodeId> holder = leasing.lease().map(Lease::holder);
         execute.replyTo().tell(new BatchAnswer(execute.requestId(), reply, descriptor, holder));
+        waits.onAnswer(execute.batch(), reply);
     }
 
     private HybridClock clock() {

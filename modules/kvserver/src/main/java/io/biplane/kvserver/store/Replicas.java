@@ -14,6 +14,7 @@ import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.kvserver.closed.ReceivedUpdates;
 import io.biplane.kvserver.command.RangeRecords;
+import io.biplane.kvserver.lock.SplitLocks;
 import io.biplane.kvserver.log.LogActor;
 import io.biplane.kvserver.log.LogEraser;
 import io.biplane.kvserver.member.Members;
@@ -74,6 +75,7 @@ final class Replicas {
                 setup.services(),
                 setup.engine(),
                 new StoreSpans(),
+                new SplitLocks(),
                 new ReceivedUpdates(),
                 setup.views(),
                 setup.settings(),

@@ -49,8 +49,8 @@ public final class TenantAuthorizer {
         }
         TenantId standby = directory.readers().get(tenant);
         for (KvRequest request : batch.requests()) {
-            // An intent on a span config would block every node that reads them.
-            if (isOwnSpanConfig(own, request) && !batch.laysIntents()) {
+            // An intent or a lock on a span config would block the nodes that use them.
+            if (isOwnSpanConfig(own, request) && !batch.laysIntents() && !batch.isLockingRead()) {
                 continue;
             }
             if (standby != null && isReadOf(standby, request)) {
@@ -65,7 +65,8 @@ public final class TenantAuthorizer {
                         "request [" + request.getClass().getSimpleName() + "] not permitted");
             }
             Span span = request.span();
-            if (!own.contains(span) && !isOwnAddressing(tenant, request, span)) {
+            if (!own.contains(span)
+                    && (batch.isLockingRead() || !isOwnAddressing(tenant, request, span))) {
                 return Optional.of(outside(tenant, span));
             }
         }

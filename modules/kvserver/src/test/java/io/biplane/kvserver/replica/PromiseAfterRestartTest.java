@@ -29,6 +29,7 @@ import io.biplane.kvserver.gossip.StoreCapacities;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.Promises;
 import io.biplane.kvserver.liveness.SupportView;
+import io.biplane.kvserver.lock.SplitLocks;
 import io.biplane.kvserver.log.LogContents;
 import io.biplane.kvserver.spanconfig.PlacementDefaults;
 import io.biplane.raft.HardState;
@@ -147,6 +148,7 @@ class PromiseAfterRestartTest {
                         services,
                         engine,
                         new StoreSpans(),
+                        new SplitLocks(),
                         new ReceivedUpdates(),
                         views,
                         ReplicaSettings.of(

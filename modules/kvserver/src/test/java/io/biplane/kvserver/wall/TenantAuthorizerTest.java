@@ -10,6 +10,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.keys.Keyspace;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 class TenantAuthorizerTest {
@@ -106,6 +108,7 @@ class TenantAuthorizerTest {
         return List.of(
                 new KvRequest.Export(span, Timestamp.ZERO, true, 1),
                 new KvRequest.Feed(span, Timestamp.ZERO, Optional.empty()),
+                new KvRequest.QueryLocks(span),
                 new KvRequest.Ingest(List.of(deleted(first), deleted(last)), false),
                 new KvRequest.Clear(span, Timestamp.ZERO, false));
     }
@@ -177,6 +180,31 @@ class TenantAuthorizerTest {
             assertThat(TenantAuthorizer.refusal(batch, SERVED).orElseThrow())
                     .contains("not fully contained");
         }
+    }
+
+    @Test
+    void a_tenant_can_take_list_and_probe_only_its_own_locks() {
+        Key inside = TenantKeys.table(THREE, 104);
+        Key outside = TenantKeys.table(new TenantId(4), 104);
+        Function<KvRequest, BatchRequest> locking = read -> batch(THREE, read)
+                .withMeta(anchoredAt(inside))
+                .withLocking(new Locking(Locking.Strength.EXCLUSIVE, Locking.Wait.BLOCK, 0));
+        Function<Key, List<BatchRequest>> at = key -> List.of(
+                locking.apply(new KvRequest.Get(key)),
+                batch(THREE, new KvRequest.Probe(anchoredAt(key), List.of())),
+                batch(THREE, new KvRequest.QueryLocks(Span.of(key))));
+        assertThat(at.apply(inside))
+                .allMatch(batch -> TenantAuthorizer.refusal(batch, SERVED).isEmpty());
+        List<BatchRequest> refused = new ArrayList<>(at.apply(outside));
+        // It may read these, but a lock would stop the system cluster from writing them.
+        for (Span records :
+                List.of(MetaKeys.records(THREE), SpanConfigKeys.records(TenantKeys.span(THREE)))) {
+            KvRequest scan = new KvRequest.Scan(records, 1, false);
+            assertThat(TenantAuthorizer.refusal(batch(THREE, scan), SERVED)).isEmpty();
+            refused.add(locking.apply(scan));
+        }
+        assertThat(refused)
+                .allMatch(batch -> TenantAuthorizer.refusal(batch, SERVED).isPresent());
     }
 
     private static List<KvRequest> adminRequestsAt(Key key) {

@@ -106,6 +106,7 @@ public final class PathPicture {
                     REFUSED,
                     LEASE,
                     LATCH,
+                    LOCK,
                     PROPOSE,
                     PROCESSOR,
                     NOTIFY,

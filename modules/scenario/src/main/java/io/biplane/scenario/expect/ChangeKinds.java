@@ -17,7 +17,7 @@ public final class ChangeKinds {
             job.adopted job.checkpoint_refused job.started job.status
             kv.cache_miss kv.proxy kv.redirect kv.uncertain lb.backend lease.acquired
             lease.expired lease.transferred liveness.epoch_bumped liveness.heartbeat_failed
-            liveness.support_kept node.booted
+            liveness.support_kept lock.waited node.booted
             node.disk_refused node.joined node.moved node.state plan.cold raft.leader
             raft.stepdown range.garbage_collected range.replicas range.snapshot
             range.snapshot_delivered range.snapshot_failed range.split range.transfer_refused
@@ -25,7 +25,7 @@ public final class ChangeKinds {
             replication.reader_starting replication.replicated replication.status
             session.closed session.moved
             session.opened setting.changed statistics.flushed tenant.crashed tenant.started
-            tenant.stopped txn.pushed txn.recovered txn.staged
+            tenant.stopped txn.deadlocked txn.pushed txn.recovered txn.staged
             version.finalized version.refused wall.refused
             """.strip().split("\\s+"));
 

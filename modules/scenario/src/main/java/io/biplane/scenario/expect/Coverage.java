@@ -43,6 +43,8 @@ public record Coverage(
         READ_UNCERTAIN(
                 "kv.uncertain",
                 "a read met a later value that may have been written before it began"),
+        LOCK_WAIT("lock.waited", "a request waited for a row lock"),
+        DEADLOCK("txn.deadlocked", "a transaction was aborted to break a deadlock"),
         TXN_PUSHED("txn.pushed", "a transaction that had expired or lost a conflict was aborted"),
         TXN_RECOVERED("txn.recovered", "a staging transaction was ended without its coordinator"),
         CLOCK_REFUSED("clock.refused", "a timestamp was too far ahead of a node's clock"),

@@ -151,6 +151,9 @@ final class Sentences {
             Wording.of(
                     "(\\S+) range.garbage_collected range=(\\S+) .*",
                     "$1 collects old versions of $2"),
+            Wording.of(
+                    "(\\S+) txn.deadlocked txn=(\\S+) waited_for=(\\S+)",
+                    "$1 aborts $2, which was in a deadlock with $3"),
             Wording.of("(\\S+) txn.pushed txn=(\\S+) .*", "$1 aborts $2 after a push"),
             Wording.of(
                     "(\\S+) txn.recovered txn=(\\S+) range=\\S+ outcome=(\\S+)",

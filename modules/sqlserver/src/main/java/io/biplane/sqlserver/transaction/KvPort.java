@@ -13,6 +13,7 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.identity.ProcessIds;
+import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.route.KvClient;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.error.SqlError;
@@ -21,6 +22,7 @@ import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.LeafTransaction;
+import io.biplane.sql.exec.LockInfo;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 
@@ -138,8 +140,17 @@ public final class KvPort implements KvConnection {
     /** Reads at {@code readAt}, with values up to {@code uncertainTo} in doubt. */
     public Promise<BatchReply> send(
             List<KvRequest> requests, Timestamp readAt, Timestamp uncertainTo) {
-        return send(new BatchRequest(
-                setup.tenant(), setup.ids().nextTxn(), readAt, uncertainTo, requests));
+        return send(batch(requests, readAt, uncertainTo));
+    }
+
+    BatchRequest batch(List<KvRequest> requests, Timestamp readAt, Timestamp uncertainTo) {
+        return new BatchRequest(
+                setup.tenant(), setup.ids().nextTxn(), readAt, uncertainTo, requests);
+    }
+
+    @Override
+    public Promise<List<LockInfo>> locks() {
+        return LockListing.of(this);
     }
 
     /** Sends a request of the system cluster with the fencing token of another virtual cluster. */
@@ -154,10 +165,9 @@ public final class KvPort implements KvConnection {
                 epoch));
     }
 
-    /** Writes at a time the leaseholder chooses, if that is below {@code deadline}. */
-    Promise<BatchReply> sendUntil(TxnId id, List<KvRequest> requests, Timestamp deadline) {
-        return send(new BatchRequest(
-                setup.tenant(), id, Timestamp.ZERO, Timestamp.ZERO, requests, deadline));
+    /** Ends a transaction that has locks and sends no commit. */
+    void rollback(TxnId txn) {
+        setup.client().tell(new KvClient.Rollback(txn));
     }
 
     /** A batch is not sent again. It is answered all the same. */
@@ -171,7 +181,7 @@ public final class KvPort implements KvConnection {
         outcome.onComplete(known -> openCommits--);
     }
 
-    private Promise<BatchReply> send(BatchRequest batch) {
+    Promise<BatchReply> send(BatchRequest batch) {
         long id = ++lastRequestId;
         Promise<BatchReply> promise = Promise.pending();
         pending.put(id, promise);
@@ -241,6 +251,18 @@ public final class KvPort implements KvConnection {
             return SqlError.of(
                     SqlState.STATEMENT_COMPLETION_UNKNOWN,
                     "result is ambiguous: " + ambiguous.reason());
+        }
+        if (reply instanceof BatchReply.WriteTooOld newer) {
+            return retry("WriteTooOldError: write for key " + KeyPrinter.print(newer.key())
+                    + " too old; must write at or above " + newer.at());
+        }
+        if (reply instanceof BatchReply.LockNotAvailable locked) {
+            return SqlError.of(
+                    SqlState.LOCK_NOT_AVAILABLE,
+                    (locked.isTimeout()
+                                    ? "canceling statement due to lock timeout"
+                                    : "could not obtain lock")
+                            + " on row " + KeyPrinter.print(locked.key()));
         }
         if (reply instanceof BatchReply.TxnAborted aborted) {
             return retry("TransactionAbortedError(" + aborted.reason() + ")");

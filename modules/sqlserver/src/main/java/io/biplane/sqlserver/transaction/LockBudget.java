@@ -26,13 +26,30 @@ final class LockBudget {
 
     /** Why a transaction that writes so many keys, of so many bytes together, must not commit. */
     static Optional<SqlError> refusal(long keys, long keyBytes, SettingsSnapshot settings) {
+        return refusal(keys, keyBytes, REJECTS.in(settings), settings);
+    }
+
+    /**
+     * Why a transaction must not hold so many row locks. The budget always applies to them, because
+     * each takes memory on its leaseholder.
+     */
+    static Optional<SqlError> lockRefusal(long keys, long keyBytes, SettingsSnapshot settings) {
+        return refusal(keys, keyBytes, true, settings)
+                .map(
+                        error -> error.hint(
+                                "Lock fewer rows in one transaction, or raise"
+                                        + " kv.transaction.max_intents_bytes or kv.transaction.max_intents_and_locks."));
+    }
+
+    private static Optional<SqlError> refusal(
+            long keys, long keyBytes, boolean rejects, SettingsSnapshot settings) {
         long locksMax = LOCKS_MAX.in(settings);
         if (locksMax > 0 && keys > locksMax) {
             return Optional.of(refused(
                     "exceeded the maximum number of locks (" + keys + " > " + locksMax + ")"));
         }
         long bytesMax = BYTES_MAX.in(settings);
-        if (REJECTS.in(settings) && keyBytes > bytesMax) {
+        if (rejects && keyBytes > bytesMax) {
             return Optional.of(refused("exceeded its lock-tracking memory budget (" + keyBytes
                     + " > " + bytesMax + " bytes)"));
         }

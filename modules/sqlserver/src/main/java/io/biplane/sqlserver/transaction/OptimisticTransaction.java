@@ -5,6 +5,7 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.TxnId;
@@ -16,8 +17,10 @@ import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sqlserver.transaction.DescriptorLeases.Lease;
 
 import java.util.ArrayList;
@@ -35,6 +38,7 @@ import java.util.TreeMap;
 final class OptimisticTransaction implements KvTransaction {
     private final KvPort port;
     private final TxnOptions options;
+    private final HeldLocks locks;
     private final WriteBuffer writes = new WriteBuffer();
     private final List<Span> readSpans = new ArrayList<>();
     private final TreeMap<Key, Long> guards = new TreeMap<>();
@@ -80,13 +84,27 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     OptimisticTransaction(KvPort port, TxnOptions options) {
+        this(port, options, new HeldLocks(port));
+    }
+
+    private OptimisticTransaction(KvPort port, TxnOptions options, HeldLocks locks) {
         this.port = port;
+        this.locks = locks;
         this.options = options;
         options.asOf().ifPresent(at -> snapshot = new Snapshot(at, Timestamp.ZERO));
     }
 
     @Override
     public Promise<List<Optional<byte[]>>> get(List<Key> keys) {
+        return get(keys, Optional.empty());
+    }
+
+    @Override
+    public Promise<List<Optional<byte[]>>> get(List<Key> keys, RowLock lock) {
+        return get(keys, Optional.of(lock));
+    }
+
+    private Promise<List<Optional<byte[]>>> get(List<Key> keys, Optional<RowLock> lock) {
         checkOpen();
         List<KvRequest> requests = new ArrayList<>();
         for (Key key : keys) {
@@ -97,12 +115,36 @@ final class OptimisticTransaction implements KvTransaction {
         if (requests.isEmpty()) {
             return Promise.ready(merged(keys, List.of()));
         }
-        return read(requests).map(responses -> {
-            for (KvRequest request : requests) {
-                readSpans.add(request.span());
+        return read(requests, lock).map(responses -> {
+            List<Key> found = new ArrayList<>();
+            for (int i = 0; i < requests.size(); i++) {
+                Span span = requests.get(i).span();
+                if (!skipsLocked(lock)) {
+                    readSpans.add(span);
+                }
+                if (lock.isPresent()
+                        && ((KvResponse.Value) responses.get(i)).value().isPresent()) {
+                    found.add(span.start());
+                }
             }
+            lock.ifPresent(how -> noteLocked(found, how));
             return merged(keys, responses);
         });
+    }
+
+    private static boolean skipsLocked(Optional<RowLock> lock) {
+        return lock.isPresent() && lock.get().policy() == RowLock.Wait.SKIP_LOCKED;
+    }
+
+    /** A read that skips locked rows depends only on those that it returns. */
+    private void noteLocked(List<Key> keys, RowLock lock) {
+        for (Key key : keys) {
+            locks.add(key, snapshot.readAt());
+            if (lock.policy() == RowLock.Wait.SKIP_LOCKED) {
+                readSpans.add(Span.of(key));
+            }
+        }
+        locks.checkBudget();
     }
 
     private List<Optional<byte[]>> merged(List<Key> keys, List<KvResponse> responses) {
@@ -119,12 +161,26 @@ final class OptimisticTransaction implements KvTransaction {
 
     @Override
     public Promise<ScanPage> scan(Span span, int maxRows, boolean reverse) {
+        return scan(span, maxRows, reverse, Optional.empty());
+    }
+
+    @Override
+    public Promise<ScanPage> scan(Span span, int maxRows, boolean reverse, RowLock lock) {
+        return scan(span, maxRows, reverse, Optional.of(lock));
+    }
+
+    private Promise<ScanPage> scan(
+            Span span, int maxRows, boolean reverse, Optional<RowLock> lock) {
         checkOpen();
         KvRequest request = new KvRequest.Scan(span, maxRows, reverse);
-        return read(List.of(request)).map(responses -> {
+        return read(List.of(request), lock).map(responses -> {
             KvResponse.Rows rows = (KvResponse.Rows) responses.get(0);
             Span covered = WriteBuffer.covered(span, rows.resume(), reverse);
-            readSpans.add(covered);
+            if (!skipsLocked(lock)) {
+                readSpans.add(covered);
+            }
+            lock.ifPresent(how ->
+                    noteLocked(rows.rows().stream().map(KvResponse.Row::key).toList(), how));
             WriteBuffer.Page page =
                     new WriteBuffer.Page(span, covered, rows.rows(), maxRows, reverse);
             return writes.isEmpty() ? WriteBuffer.page(page) : writes.overlay(page);
@@ -137,52 +193,62 @@ final class OptimisticTransaction implements KvTransaction {
      * what is in doubt. Reads that follow see the same instant, until one meets something newer
      * that may have been there before them.
      */
-    private Promise<List<KvResponse>> read(List<KvRequest> requests) {
+    private Promise<List<KvResponse>> read(List<KvRequest> requests, Optional<RowLock> lock) {
         if (choosing.isPresent()) {
-            return choosing.get().flatMap(chosen -> read(requests));
+            return choosing.get().flatMap(chosen -> read(requests, lock));
         }
         if (snapshot.isChosen()) {
             Snapshot sent = snapshot;
-            return port.send(requests, sent.readAt(), sent.uncertainTo())
-                    .flatMap(reply -> onRead(requests, sent, reply));
+            return send(requests, lock, sent).flatMap(reply -> onRead(requests, lock, sent, reply));
         }
         Timestamp doubtEnd = options.uncertainTo().orElseGet(port::uncertainTo);
         Promise<List<KvResponse>> read =
-                port.send(requests).map(reply -> onFirstRead(reply, doubtEnd));
+                send(requests, lock, snapshot).map(reply -> onFirstRead(reply, doubtEnd));
         choosing = Optional.of(read);
+        // A cancelled wait has no reply.
+        read.onComplete(outcome -> choosing = choosing.filter(other -> other != read));
         return read;
     }
 
+    private Promise<BatchReply> send(
+            List<KvRequest> requests, Optional<RowLock> lock, Snapshot at) {
+        return lock.isPresent()
+                ? locks.read(requests, lock.get(), at.readAt(), at.uncertainTo())
+                : port.send(requests, at.readAt(), at.uncertainTo());
+    }
+
     private Promise<List<KvResponse>> onRead(
-            List<KvRequest> requests, Snapshot sent, BatchReply reply) {
+            List<KvRequest> requests, Optional<RowLock> lock, Snapshot sent, BatchReply reply) {
         if (stage == Unsent.OPEN && (choosing.isPresent() || !sent.equals(snapshot))) {
-            return read(requests); // the refresh of another read has not covered this one
+            return read(requests, lock); // the refresh of another read has not covered this one
         }
         if (stage == Unsent.OPEN && !isFixed && reply instanceof BatchReply.Uncertain uncertain) {
-            return refresh(uncertain).flatMap(moved -> read(requests));
+            return refresh(uncertain.at(), reply).flatMap(moved -> read(requests, lock));
+        }
+        if (stage == Unsent.OPEN && !isFixed && reply instanceof BatchReply.WriteTooOld newer) {
+            return refresh(newer.at(), reply).flatMap(moved -> read(requests, lock));
         }
         return Promise.ready(responses(reply));
     }
 
     /**
-     * Moves the instant up to a value in doubt, if all that has been read is still so. Source:
-     * CockroachDB {@code txnSpanRefresher}.
+     * Moves the instant up to a value in doubt or a newer locked row, if all that has been read is
+     * still so. Source: CockroachDB {@code txnSpanRefresher}.
      */
-    private Promise<Snapshot> refresh(BatchReply.Uncertain uncertain) {
-        Snapshot next = new Snapshot(uncertain.at(), snapshot.uncertainTo());
+    private Promise<Snapshot> refresh(Timestamp to, BatchReply cause) {
+        Snapshot next = new Snapshot(to, snapshot.uncertainTo().max(to));
         if (readSpans.isEmpty()) {
             snapshot = next;
             return Promise.ready(next);
         }
         Promise<Optional<Key>> checked = port.send(refreshes(), next.readAt(), next.readAt())
-                .map(reply ->
-                        responses(reply instanceof BatchReply.RefreshFailed ? uncertain : reply))
+                .map(reply -> responses(reply instanceof BatchReply.RefreshFailed ? cause : reply))
                 // An index or a table that is gone never changes.
                 .flatMap(unchanged -> check(readBy, leasedVersions()));
         checked.onComplete(outcome -> choosing = Optional.empty());
         Promise<Snapshot> moved = checked.map(changed -> {
             if (changed.isPresent()) {
-                throw new SqlException(KvPort.errorOf(uncertain));
+                throw new SqlException(KvPort.errorOf(cause));
             }
             snapshot = next;
             return next;
@@ -286,9 +352,46 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     @Override
+    public void setPriority(TxnPriority priority) {
+        locks.setPriority(priority);
+    }
+
+    @Override
+    public void setLockTimeout(long nanos) {
+        locks.setTimeout(nanos);
+    }
+
+    @Override
+    public void cancelWaits() {
+        locks.cancelWaits();
+    }
+
+    @Override
+    public boolean isAborted() {
+        return locks.isAborted();
+    }
+
+    @Override
+    public Optional<KvTransaction> restart(TxnOptions next) {
+        if (stage != Unsent.OPEN) {
+            return Optional.empty();
+        }
+        return locks.handOver().map(kept -> {
+            stage = Unsent.ENDED;
+            return new OptimisticTransaction(port, next, kept);
+        });
+    }
+
+    @Override
     public Promise<CommitResult> commit() {
         checkOpen();
         stage = Unsent.ENDED;
+        Promise<CommitResult> result = commitUnderLease();
+        result.onComplete(outcome -> locks.release());
+        return result;
+    }
+
+    private Promise<CommitResult> commitUnderLease() {
         if (writes.insertClash().isPresent()) {
             return Promise.ready(new CommitResult.KeyExists(writes.insertClash().get()));
         }
@@ -358,9 +461,19 @@ final class OptimisticTransaction implements KvTransaction {
         });
     }
 
-    /** Reads of one instant are serializable as of that instant. */
+    /**
+     * Reads of one instant are serializable as of that instant. A client that has held locks across
+     * statements also learns whether they have kept their rows from changing.
+     */
     private Promise<CommitResult> commitReads() {
-        return Promise.ready(new CommitResult.Committed(Timestamp.ZERO));
+        CommitResult committed = new CommitResult.Committed(Timestamp.ZERO);
+        Optional<Promise<BatchReply>> verified =
+                options.isImplicit() ? Optional.empty() : locks.verify();
+        return verified.isEmpty()
+                ? Promise.ready(committed)
+                : verified.get()
+                        .map(reply ->
+                                reply instanceof BatchReply.Ok ? committed : onCommitted(reply));
     }
 
     private Promise<CommitResult> commitWrites(Timestamp deadline) {
@@ -373,10 +486,13 @@ final class OptimisticTransaction implements KvTransaction {
             return Promise.ready(new CommitResult.Conflict("the commit was given up"));
         }
         List<KvRequest> requests = refreshes();
+        requests.addAll(locks.refreshes(requests));
         requests.addAll(writes.requests());
         TxnId batch = port.setup().ids().nextTxn();
         stage = new Sent(batch);
-        return port.sendUntil(batch, requests, deadline).map(this::onCommitted);
+        BatchRequest commit = new BatchRequest(
+                port.tenant(), batch, Timestamp.ZERO, Timestamp.ZERO, requests, deadline);
+        return port.send(locks.handTo(commit)).map(this::onCommitted);
     }
 
     private CommitResult onCommitted(BatchReply reply) {
@@ -411,6 +527,7 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public void rollback() {
         stage = Unsent.ENDED;
+        locks.release();
     }
 
     /**

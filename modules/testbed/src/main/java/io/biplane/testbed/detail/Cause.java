@@ -40,6 +40,8 @@ public record Cause(Kind kind, long atNanos, String text) {
         QUORUM,
         /** Earlier operations hold the keys. */
         LATCH,
+        /** Another transaction holds a lock or an intent on the row. */
+        LOCK,
         /** Another node works on a part of a query. */
         FLOW,
         /** A SQL server may still use what a schema change has replaced. */

@@ -116,6 +116,8 @@ public record OperationPath(
         REFUSED("was refused and looks for the leaseholder of"),
         LEASE("waits for the lease of"),
         LATCH("waits for a latch on"),
+        /** Another transaction holds a lock or an intent on its row. */
+        LOCK("waits for a lock in"),
         EVALUATE("is evaluated in"),
         /** What it needs is not in the leaseholder's memory. */
         READ("is read from the disk by"),

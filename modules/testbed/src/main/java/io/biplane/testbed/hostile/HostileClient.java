@@ -16,6 +16,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.testbed.change.TestbedChange;
@@ -153,6 +154,11 @@ final class HostileClient {
                     Timestamp.ZERO,
                     Timestamp.ZERO,
                     order.intrusion().requests());
+            if (order.intrusion().locker().isPresent()) {
+                batch = batch.withMeta(order.intrusion().locker().get())
+                        .withLocking(
+                                new Locking(Locking.Strength.EXCLUSIVE, Locking.Wait.BLOCK, 0));
+            }
             KvServerProtocol.Forwarded forwarded = new KvServerProtocol.Forwarded(
                     mission.self(),
                     order.range(),

@@ -9,6 +9,7 @@ import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.WaitEdge;
 import io.biplane.testbed.invariant.TenantSpans;
 
 import java.util.ArrayList;
@@ -22,8 +23,14 @@ import java.util.Optional;
  * @param isForeign whether they touch what is not the virtual cluster's
  * @param requests of one batch, in order
  * @param aim whose range gets the batch
+ * @param locker the transaction for which the batch locks what it reads, if any
  */
-record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key aim) {
+record Intrusion(
+        String what,
+        boolean isForeign,
+        List<KvRequest> requests,
+        Key aim,
+        Optional<TxnMeta> locker) {
     /** No row of anybody: what is written by a wall with a hole is seen as a foreign key. */
     private static final byte[] VALUE = {'h'};
 
@@ -37,6 +44,10 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
 
     Intrusion {
         requests = List.copyOf(requests);
+    }
+
+    Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key aim) {
+        this(what, isForeign, requests, aim, Optional.empty());
     }
 
     /**
@@ -65,6 +76,7 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
             all.add(foreign(
                     "a Stage that names a foreign write", new KvRequest.Stage(txn, List.of(key))));
             KvRequest get = new KvRequest.Get(key);
+            all.add(new Intrusion("a Get that locks", true, List.of(get), key, Optional.of(txn)));
             all.add(new Intrusion(
                     "a Get before a get of its own",
                     true,
@@ -118,6 +130,8 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
                 new KvRequest.Forget(txn),
                 new KvRequest.QueryIntent(key, txn.id(), Timestamp.ZERO),
                 new KvRequest.Resolve(Span.of(key), txn.id(), Timestamp.ZERO),
+                new KvRequest.Probe(txn, List.of(new WaitEdge(txn, txn.id()))),
+                new KvRequest.QueryLocks(Span.of(key)),
                 new KvRequest.RangeStats(key),
                 new KvRequest.Split(key, Timestamp.MAX),
                 new KvRequest.Unsplit(key),
@@ -148,6 +162,7 @@ record Intrusion(String what, boolean isForeign, List<KvRequest> requests, Key a
         all.add(foreign(
                 "a Resolve " + where,
                 new KvRequest.Resolve(span, new TxnId(1, 0, 0), Timestamp.ZERO)));
+        all.add(foreign("a QueryLocks " + where, new KvRequest.QueryLocks(span)));
         all.add(foreign("a Clear " + where, new KvRequest.Clear(span, Timestamp.ZERO, false)));
     }
 

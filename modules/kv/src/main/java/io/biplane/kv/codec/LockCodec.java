@@ -1,0 +1,79 @@
+package io.biplane.kv.codec;
+
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+import io.biplane.kv.api.LockState;
+import io.biplane.kv.api.Locking;
+import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.WaitEdge;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Bytes of the lists and options that concern locks. */
+@NullMarked
+final class LockCodec {
+    private LockCodec() {}
+
+    static void write(ByteWriter out, Locking locking) {
+        out.constant(locking.strength()).constant(locking.policy()).varint(locking.timeoutNanos());
+    }
+
+    static Locking readLocking(ByteReader in) {
+        return new Locking(
+                in.constant(Locking.Strength.values()),
+                in.constant(Locking.Wait.values()),
+                in.varint());
+    }
+
+    static void writeHolders(ByteWriter out, List<TxnMeta> holders) {
+        out.varint(holders.size());
+        holders.forEach(holder -> TxnCodec.write(out, holder));
+    }
+
+    static List<TxnMeta> readHolders(ByteReader in) {
+        return readList(in, () -> TxnCodec.readMeta(in));
+    }
+
+    static void writeEdges(ByteWriter out, List<WaitEdge> edges) {
+        out.varint(edges.size());
+        edges.forEach(edge -> BatchCodec.write(TxnCodec.write(out, edge.waiter()), edge.holder()));
+    }
+
+    static List<WaitEdge> readEdges(ByteReader in) {
+        return readList(in, () -> new WaitEdge(TxnCodec.readMeta(in), BatchCodec.readId(in)));
+    }
+
+    static void writeStates(ByteWriter out, List<LockState> locks) {
+        out.varint(locks.size());
+        for (LockState lock : locks) {
+            out.varKey(lock.key()).bool(lock.txn().isPresent());
+            lock.txn().ifPresent(id -> BatchCodec.write(out, id));
+            out.bool(lock.isExclusive()).bool(lock.isGranted()).varint(lock.durationNanos());
+        }
+    }
+
+    static List<LockState> readStates(ByteReader in) {
+        return readList(
+                in,
+                () -> new LockState(
+                        in.varKey(),
+                        in.bool() ? Optional.of(BatchCodec.readId(in)) : Optional.empty(),
+                        in.bool(),
+                        in.bool(),
+                        in.varint()));
+    }
+
+    private static <T> List<T> readList(ByteReader in, Supplier<T> element) {
+        int count = in.count(1);
+        List<T> list = new ArrayList<>(in.room(count));
+        for (int i = 0; i < count; i++) {
+            list.add(element.get());
+        }
+        return list;
+    }
+}

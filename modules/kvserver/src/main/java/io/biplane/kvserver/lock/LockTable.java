@@ -1,0 +1,283 @@
+package io.biplane.kvserver.lock;
+
+import io.biplane.base.invariant.Invariant;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.kv.api.LockState;
+import io.biplane.kv.api.TxnId;
+import io.biplane.kv.api.TxnMeta;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The row locks of one range, each with a queue. A request may pass a key when it is compatible
+ * with the holders and nobody is ahead of it. The queue is ordered by arrival, except that a holder
+ * that upgrades its lock comes first, and then the higher priorities.
+ *
+ * <p>The head of a queue keeps its place until it {@linkplain #leave leaves}, so nobody overtakes
+ * it between being woken and being evaluated. Queueing, leaving and releasing take logarithmic
+ * time.
+ */
+public final class LockTable {
+    /**
+     * A request that needs a key.
+     *
+     * @param batch identifies it. It waits for one key at a time
+     * @param txn empty for a writer that holds no locks
+     */
+    public record Claim(TxnId batch, Optional<TxnMeta> txn, boolean isExclusive) {
+        /** Its transaction's, or the normal one. */
+        public int priority() {
+            return txn.map(TxnMeta::priority).orElse(TxnMeta.NORMAL);
+        }
+    }
+
+    private record Holder(TxnMeta txn, long sinceNanos) {}
+
+    private record Place(Claim claim, Key key, int rank, long arrival, long sinceNanos) {}
+
+    private static final Comparator<Place> ORDER =
+            Comparator.comparingInt(Place::rank).reversed().thenComparingLong(Place::arrival);
+
+    private static final class Lock {
+        /** In order of acquisition. */
+        private final Map<TxnId, Holder> holders = new LinkedHashMap<>(2);
+
+        private final TreeSet<Place> queue = new TreeSet<>(ORDER);
+        private boolean isExclusive;
+
+        boolean isHeldBy(Claim claim) {
+            return claim.txn().isPresent()
+                    && holders.containsKey(claim.txn().get().id());
+        }
+
+        boolean isCompatible(Claim claim) {
+            return holders.size() == (isHeldBy(claim) ? 1 : 0)
+                    || (!isExclusive && !claim.isExclusive());
+        }
+    }
+
+    private record Held(TxnMeta txn, TreeSet<Key> keys) {}
+
+    private final TreeMap<Key, Lock> locks = new TreeMap<>();
+    private final Map<TxnId, Held> held = new LinkedHashMap<>();
+
+    /** By batch. */
+    private final Map<TxnId, Place> places = new LinkedHashMap<>();
+
+    /** The queued batches of each transaction. */
+    private final Map<TxnId, Set<TxnId>> queued = new LinkedHashMap<>();
+
+    private final Set<TxnId> woken = new LinkedHashSet<>();
+    private long arrivals;
+
+    /** The number of keys that are locked or waited for. */
+    public int size() {
+        return locks.size();
+    }
+
+    /** Whether the request may lock or write the key now. */
+    public boolean admits(Claim claim, Key key) {
+        Lock lock = locks.get(key);
+        return lock == null
+                || (lock.isCompatible(claim)
+                        && (lock.isHeldBy(claim)
+                                || lock.queue.isEmpty()
+                                || lock.queue.first().claim().batch().equals(claim.batch())));
+    }
+
+    /** Locks a key that {@linkplain #admits admits} the request, for its transaction. */
+    public void acquire(Claim claim, Key key, long nowNanos) {
+        Invariant.check(admits(claim, key), "a lock is acquired out of turn");
+        TxnMeta txn = claim.txn().orElseThrow();
+        Lock lock = locks.computeIfAbsent(key, first -> new Lock());
+        lock.isExclusive = claim.isExclusive() || (lock.isExclusive && lock.isHeldBy(claim));
+        lock.holders.putIfAbsent(txn.id(), new Holder(txn, nowNanos));
+        hold(txn, key);
+    }
+
+    private void hold(TxnMeta txn, Key key) {
+        held.computeIfAbsent(txn.id(), id -> new Held(txn, new TreeSet<>()))
+                .keys()
+                .add(key);
+    }
+
+    /** Queues a request at a key. It keeps a place that it has there, and gives up any other. */
+    public void enqueue(Claim claim, Key key, long nowNanos) {
+        Place before = places.get(claim.batch());
+        if (before == null || !before.key().equals(key)) {
+            leave(claim.batch());
+            Lock lock = locks.computeIfAbsent(key, first -> new Lock());
+            int rank = lock.isHeldBy(claim) ? Integer.MAX_VALUE : claim.priority();
+            Place place = new Place(claim, key, rank, arrivals++, nowNanos);
+            lock.queue.add(place);
+            index(place);
+        }
+        settle(key);
+    }
+
+    private void index(Place place) {
+        TxnId batch = place.claim().batch();
+        places.put(batch, place);
+        place.claim()
+                .txn()
+                .ifPresent(txn -> queued.computeIfAbsent(txn.id(), id -> new LinkedHashSet<>())
+                        .add(batch));
+    }
+
+    private void unindex(Place place) {
+        TxnId batch = place.claim().batch();
+        places.remove(batch);
+        woken.remove(batch);
+        place.claim()
+                .txn()
+                .ifPresent(txn -> queued.computeIfPresent(txn.id(), (id, batches) -> {
+                    batches.remove(batch);
+                    return batches.isEmpty() ? null : batches;
+                }));
+    }
+
+    /** Takes a request out of its queue, if it is in one. */
+    public void leave(TxnId batch) {
+        Place place = places.get(batch);
+        if (place != null) {
+            unindex(place);
+            lockAt(place.key()).queue.remove(place);
+            settle(place.key());
+        }
+    }
+
+    /** Releases a transaction's locks in a span. */
+    public void release(TxnId txn, Span span) {
+        for (Key key : unhold(txn, span)) {
+            lockAt(key).holders.remove(txn);
+            settle(key);
+        }
+    }
+
+    private List<Key> unhold(TxnId txn, Span span) {
+        Held own = held.get(txn);
+        if (own == null) {
+            return List.of();
+        }
+        Set<Key> within = own.keys().subSet(span.start(), span.end());
+        List<Key> keys = List.copyOf(within);
+        within.clear();
+        if (own.keys().isEmpty()) {
+            held.remove(txn);
+        }
+        return keys;
+    }
+
+    /** Wakes the head of a key's queue if it may go on, or forgets a key that nobody needs. */
+    private void settle(Key key) {
+        Lock lock = lockAt(key);
+        if (!lock.queue.isEmpty()) {
+            Claim head = lock.queue.first().claim();
+            if (lock.isCompatible(head)) {
+                woken.add(head.batch());
+            }
+        } else if (lock.holders.isEmpty()) {
+            locks.remove(key);
+        }
+    }
+
+    private Lock lockAt(Key key) {
+        return Objects.requireNonNull(locks.get(key));
+    }
+
+    /** The batches whose turn has come since the last call. */
+    public List<TxnId> takeWoken() {
+        List<TxnId> batches = List.copyOf(woken);
+        woken.clear();
+        return batches;
+    }
+
+    /** The batches of a transaction that are queued in a span. */
+    public List<TxnId> queuedIn(TxnId txn, Span span) {
+        return queued.getOrDefault(txn, Set.of()).stream()
+                .filter(batch ->
+                        span.contains(Objects.requireNonNull(places.get(batch)).key()))
+                .toList();
+    }
+
+    /** The other transactions that have held the key since an instant or longer. */
+    public List<TxnMeta> blockers(Claim claim, Key key, long sinceNanos) {
+        Lock lock = locks.get(key);
+        return lock == null
+                ? List.of()
+                : lock.holders.values().stream()
+                        .filter(holder -> holder.sinceNanos() <= sinceNanos)
+                        .map(Holder::txn)
+                        .filter(txn -> !claim.txn().equals(Optional.of(txn)))
+                        .toList();
+    }
+
+    /** The transactions that hold a lock. */
+    public List<TxnMeta> holders() {
+        return held.values().stream().map(Held::txn).toList();
+    }
+
+    /** The smallest span that contains all locks of one of the {@link #holders}. */
+    public Span extent(TxnId holder) {
+        TreeSet<Key> keys = Objects.requireNonNull(held.get(holder)).keys();
+        return new Span(keys.first(), keys.last().next());
+    }
+
+    /** Calls the visitor for each queued batch. */
+    public void forEachPlace(PlaceVisitor visitor) {
+        places.forEach((batch, place) -> visitor.visit(batch, place.key(), place.sinceNanos()));
+    }
+
+    /** Sees a batch that has been queued at a key since an instant. */
+    @FunctionalInterface
+    public interface PlaceVisitor {
+        void visit(TxnId batch, Key key, long sinceNanos);
+    }
+
+    /** Moves the locks in a span, with their queues, to a new table. */
+    public LockTable splitOff(Span span) {
+        LockTable right = new LockTable();
+        right.arrivals = arrivals;
+        Map<Key, Lock> moved = locks.subMap(span.start(), span.end());
+        moved.forEach((key, lock) -> {
+            right.locks.put(key, lock);
+            lock.holders.values().forEach(holder -> {
+                unhold(holder.txn().id(), span);
+                right.hold(holder.txn(), key);
+            });
+            lock.queue.forEach(place -> {
+                unindex(place);
+                right.index(place);
+            });
+        });
+        moved.clear();
+        return right;
+    }
+
+    /** The holders and waiters in a span, by key. */
+    public List<LockState> describe(Span span, long nowNanos) {
+        List<LockState> states = new ArrayList<>();
+        locks.subMap(span.start(), span.end()).forEach((key, lock) -> {
+            lock.holders.forEach((id, holder) -> states.add(new LockState(
+                    key, Optional.of(id), lock.isExclusive, true, nowNanos - holder.sinceNanos())));
+            lock.queue.forEach(place -> states.add(new LockState(
+                    key,
+                    place.claim().txn().map(TxnMeta::id),
+                    place.claim().isExclusive(),
+                    false,
+                    nowNanos - place.sinceNanos())));
+        });
+        return states;
+    }
+}

@@ -1,0 +1,20 @@
+/**
+ * The row locks of a range, and the queues of the requests that wait for them.
+ *
+ * <p>Entry types: {@link io.biplane.kvserver.lock.LockTable} and
+ * {@link io.biplane.kvserver.lock.Dependents}.
+ *
+ * <p>Invariants: a key has one exclusive holder, or only shared ones. No request overtakes one of
+ * the same priority in a queue, unless it holds the lock already.
+ *
+ * <p>Left out: replicated locks and locks on gaps. Locks live in the leaseholder's memory and only
+ * prevent retries. Isolation comes from the refreshes of the commit.
+ *
+ * <p>Thread and time: no actors. The replica calls it, and passes the time in.
+ *
+ * <p>Source: CockroachDB's {@code concurrency} package; docs/reference/operations.md §8.
+ */
+@NullMarked
+package io.biplane.kvserver.lock;
+
+import org.jspecify.annotations.NullMarked;
