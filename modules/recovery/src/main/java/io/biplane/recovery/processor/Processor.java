@@ -1,7 +1,6 @@
 package io.biplane.recovery.processor;
 
 import io.biplane.base.key.Key;
-import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.feed.Frontier;
@@ -22,7 +21,6 @@ import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.control.ControlContext;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -184,6 +182,10 @@ final class Processor {
             buffer.add(new KeyVersion(key, version.at(), version.value()));
         }
         batch.resolved().forEach(buffer::add);
+        if (!batch.versions().isEmpty()) {
+            services.measured(
+                    new ReplicationMeasurement.Admitted(oldestAgeNanos(batch.versions())));
+        }
         if (!batch.resolved().isEmpty()) {
             services.measured(new ReplicationMeasurement.Resolved());
         }
@@ -222,17 +224,21 @@ final class Processor {
         long startNanos = services.monotonicNanos();
         Promise<?> written = context.bulk().ingestHistory(versions, plan.epoch());
         return written.map(done -> {
-            Timestamp oldest = versions.stream()
-                    .map(KeyVersion::at)
-                    .min(Comparator.naturalOrder())
-                    .orElseThrow();
             services.measured(new ReplicationMeasurement.Flushed(
                     versions.size(),
                     buffer.bytes(),
                     services.monotonicNanos() - startNanos,
-                    context.server().clock().watch().wallNanos() - oldest.wallNanos()));
+                    oldestAgeNanos(versions)));
             return true;
         });
+    }
+
+    private long oldestAgeNanos(List<KeyVersion> versions) {
+        long oldestNanos = versions.stream()
+                .mapToLong(version -> version.at().wallNanos())
+                .min()
+                .orElseThrow();
+        return context.server().clock().watch().wallNanos() - oldestNanos;
     }
 
     private void onFlushed(IngestBuffer buffer) {

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.change;
 
 import io.biplane.kernel.trace.Measurement;
+
 import org.jspecify.annotations.NullMarked;
 
 /** What the ingestion job of a standby counts, for the {@code physical_replication} metrics. */
@@ -16,6 +17,9 @@ public sealed interface ReplicationMeasurement extends Measurement {
      */
     record Flushed(long events, long logicalBytes, long tookNanos, long oldestAgeNanos)
             implements ReplicationMeasurement {}
+
+    /** A batch of versions arrived from the source, and its oldest had this age. */
+    record Admitted(long oldestAgeNanos) implements ReplicationMeasurement {}
 
     /** A resolved timestamp arrived from the source. */
     record Resolved() implements ReplicationMeasurement {}
