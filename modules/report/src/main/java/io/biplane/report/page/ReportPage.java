@@ -30,8 +30,8 @@ final class ReportPage {
         head();
         verdict();
         Glance.write(result, html);
-        latency();
         streams();
+        latency();
         stories();
         NextSteps.write(result, html);
         html.heading("phases", "Latency and errors per phase");
@@ -51,6 +51,9 @@ final class ReportPage {
 
     private void latency() {
         List<VariantResult> variants = result.variants();
+        if (!result.header().first().streams().isEmpty()) {
+            html.heading("latency", "Latency");
+        }
         if (!variants.isEmpty()) {
             html.fittedChart(
                     TimeAxis.of(variants),
