@@ -20,6 +20,12 @@ import java.util.stream.Stream;
 final class Fuzzing {
     private static final int TRIES_MAX = 1_000;
 
+    /**
+     * A drawn scenario has one cluster. scenarios/replication/random-faults.yaml varies streams.
+     */
+    private static final List<String> OF_TWO_CLUSTERS =
+            List.of("failover", "failback", "pause_stream", "resume_stream", "standby_equal");
+
     private Fuzzing() {}
 
     /** Parts of a run that expectations may be about, and measures that belong to no load. */
@@ -43,6 +49,7 @@ final class Fuzzing {
                 .filter(word -> word != WorkloadSpec.Kind.OWN && word != Check.Kind.OWN)
                 .map(word -> ((Enum<?>) word).name().toLowerCase(Locale.ROOT))
                 .forEach(words::add);
+        words.removeAll(OF_TWO_CLUSTERS);
         return words;
     }
 

@@ -69,8 +69,9 @@ final class ScenarioDraw {
             boolean isThere = entries.stream().anyMatch(e -> e.key().text().equals(key.name()));
             // What is left out has no time during which anything is measured.
             boolean omits = key == ScenarioKeys.FAULTS || key == ScenarioKeys.OMIT;
-            boolean isBarred =
-                    key == ScenarioKeys.EXPECT || omits && Fuzzing.SCOPES.contains(wanted);
+            boolean isBarred = key == ScenarioKeys.EXPECT
+                    || key == ScenarioKeys.STREAMS
+                    || omits && Fuzzing.SCOPES.contains(wanted);
             if (!isThere && !isBarred && random.chance(0.15)) {
                 entries.add(entry(key.name(), value(key.shape())));
             }
