@@ -118,9 +118,8 @@ class ActingSettingsTest {
         StringBuilder page = new StringBuilder("""
                 # Cluster settings
 
-                All settings of the modelled system can be set, overridden and shown, and invalid values are refused. Those in the first table affect the
-                simulation; the table names the class that reads each and the test that shows its effect. `lint` and `run` print a note if a scenario sets
-                any other setting. This page is generated (`-Dgolden.rewrite=true`).
+                The settings on this page can be set, overridden and shown; the modelled system has others. Those in the first table affect the
+                simulation; the table names the class that reads each and the test that shows its effect. `lint` and `run` print a note if a scenario sets one of the second table, and `SET` gives a NOTICE. This page is generated (`-Dgolden.rewrite=true`).
 
                 | setting | type | default | scope | read by | tested in |
                 | --- | --- | --- | --- | --- | --- |

@@ -25,6 +25,7 @@ import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.settings.registry.SettingAssignment;
 import io.biplane.settings.registry.SettingNames;
+import io.biplane.sqlserver.control.TenantPolicy;
 import io.biplane.testbed.client.LoadConfig;
 import io.biplane.testbed.client.Schedule;
 import io.biplane.testbed.client.Selection;
@@ -330,7 +331,8 @@ public final class Translation {
                         spec.storage().cacheBytes(),
                         scenario.environment().timings(),
                         pins(scenario, spec),
-                        scenario.environment().processes().start()));
+                        scenario.environment().processes().start()),
+                new TenantPolicy(spec.enforcesCapabilities(), spec.isLimitedToOne()));
     }
 
     /** The file's own settings come last, so that they win. */

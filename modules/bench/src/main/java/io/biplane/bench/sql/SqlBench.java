@@ -3,8 +3,10 @@ package io.biplane.bench.sql;
 import io.biplane.base.key.Key;
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
+import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.TenantIdentity;
+import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.codec.EncodedPlan;
@@ -16,6 +18,7 @@ import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.plan.Planner;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.session.SessionEnvironment;
 import io.biplane.sql.session.SessionPorts;
 import io.biplane.sql.session.SqlSession;
@@ -26,6 +29,7 @@ import io.biplane.sql.types.KeyEncoding;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.LongFunction;
 
 /** Measures cached point statements, and parsing, binding and planning of new text. */
@@ -49,18 +53,15 @@ public final class SqlBench {
     private final Figures figures;
     private final TenantSql sql;
     private final SqlSession session;
+    private final SessionPorts ports =
+            new SessionPorts(new TableStore(), FlowPort.NONE, new Users());
 
     private SqlBench(Figures figures) {
         this.figures = figures;
         TenantIdentity tenant = new TenantIdentity(3, "main");
         this.sql = TenantSql.create(
                 tenant, KeyEncoding.tenantPrefix(tenant.id()), new StillEnvironment());
-        this.session = sql.openSession(
-                "root",
-                new SessionPorts(
-                        new TableStore(),
-                        FlowPort.NONE,
-                        request -> Promise.ready(ControlReply.Done.DONE)));
+        this.session = sql.openSession("root", ports);
         run("CREATE TABLE kv (k INT8 PRIMARY KEY, v STRING)");
         for (long key = 0; key < ROWS; key++) {
             run("UPSERT INTO kv VALUES ($1, $2)", key, "value of some bytes");
@@ -106,10 +107,49 @@ public final class SqlBench {
                 "scan 1,000 rows, filter and sum",
                 500,
                 i -> bench.run("SELECT sum(k) FROM kv WHERE k < 1000 AND v LIKE 'val%'"));
+        bench.measureAuthorization();
         bench.measurePlans();
         if (bench.checksum == 0) {
             throw new IllegalStateException("nothing was computed");
         }
+    }
+
+    /** Root, and the user clerk, who is a member of the role staff. */
+    private static final class Users implements ControlPlane {
+        @Override
+        public Promise<ControlReply> submit(ControlStatement statement) {
+            return Promise.ready(ControlReply.Done.DONE);
+        }
+
+        @Override
+        public Promise<SortedMap<String, Principal>> users() {
+            SortedMap<String, Principal> users = Principal.builtIn();
+            users.put("staff", new Principal("staff", false, List.of(), 0));
+            users.put("clerk", new Principal("clerk", false, List.of("staff"), 0));
+            return Promise.ready(users);
+        }
+    }
+
+    /** Root is not checked. The two take turns, so that both meet the same compiled code. */
+    private void measureAuthorization() {
+        run("GRANT SELECT ON kv TO staff");
+        SqlSession[] sessions = {session, sql.openSession("clerk", ports)};
+        long[] bestNanos = {Long.MAX_VALUE, Long.MAX_VALUE};
+        for (int turn = 0; turn < 20 * ROUNDS; turn++) {
+            SqlSession one = sessions[turn % 2];
+            long startedAtNanos = CPU.getCurrentThreadCpuTime();
+            for (long i = 0; i < 5 * ROWS; i++) {
+                checksum += finish(one.execute("SELECT v FROM kv WHERE k = $1", List.of(i % ROWS)))
+                        .hashCode();
+            }
+            bestNanos[turn % 2] =
+                    Math.min(bestNanos[turn % 2], CPU.getCurrentThreadCpuTime() - startedAtNanos);
+        }
+        figures.add(Figure.of(
+                        "authorization, added to a cached point SELECT",
+                        100.0 * (bestNanos[1] - bestNanos[0]) / bestNanos[0],
+                        "%")
+                .atMost(5));
     }
 
     /** What an instance pays to hand a plan to another, and that one to read it. */

@@ -53,6 +53,16 @@ public final class DemoFlags {
     private boolean isEmpty;
 
     @Option(
+            names = "--enforce-capabilities",
+            description = "Give virtual clusters only the capabilities that are granted to them.")
+    private boolean enforcesCapabilities;
+
+    @Option(
+            names = "--one-virtual-cluster",
+            description = "Refuse a second virtual cluster beside system.")
+    private boolean isLimitedToOne;
+
+    @Option(
             names = "--release",
             paramLabel = "VERSION",
             description = "Release that the cluster runs, such as 24.3. Default: 25.2.")
@@ -208,13 +218,19 @@ public final class DemoFlags {
                         hasLoad,
                         chosen,
                         release,
-                        standby),
+                        standby,
+                        new DemoRequest.Restrictions(enforcesCapabilities, isLimitedToOne)),
                 new Access(host, ports, password(environment), files(environment)),
                 statements,
                 recording);
     }
 
     private void checkClusters() {
+        if (scenario.isPresent() && (enforcesCapabilities || isLimitedToOne)) {
+            throw CommandFailure.usage(
+                    "--scenario defines the clusters; set enforce_capabilities and"
+                            + " one_virtual_cluster in the file instead of passing them as flags");
+        }
         if (scenario.isPresent()
                 && (hasStandby || release.isPresent() || standbyRelease.isPresent())) {
             throw CommandFailure.usage("--scenario defines the clusters and their versions; leave"

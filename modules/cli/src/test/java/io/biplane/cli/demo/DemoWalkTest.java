@@ -44,7 +44,8 @@ class DemoWalkTest {
         List<Step> steps = new ArrayList<>();
         boolean isConsole = false;
         String page = Files.readString(Path.of("../../docs", file));
-        String section = page.split("## Walkthrough: " + walk)[1].split("\n## ")[0];
+        String section =
+                walk.isEmpty() ? page : page.split("## Walkthrough: " + walk)[1].split("\n## ")[0];
         for (String line : section.lines().toList()) {
             if (line.startsWith("```")) {
                 isConsole = line.equals("```console");
@@ -115,6 +116,14 @@ class DemoWalkTest {
                 .doesNotContain("wingspan", "demo:demo");
     }
 
+    @Test
+    @Tag("slow")
+    void when_psqlIsInstalled_then_itFollowsThePageOnVirtualClusters() throws Exception {
+        assumeTrue(isInstalled("psql"));
+        follow("virtual-clusters.md", "", true);
+    }
+
+    /** @param walk the title of a walkthrough; empty for the whole page */
     private void follow(String file, String walk, boolean withPsql) throws Exception {
         // A name is expanded before any name that is its prefix.
         Map<String, String> variables = new TreeMap<>(Comparator.reverseOrder());

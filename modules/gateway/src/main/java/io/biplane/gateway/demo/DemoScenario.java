@@ -120,6 +120,12 @@ record DemoScenario(String text, List<ClusterSpec> clusters) {
                         isSecure,
                         layout != Layout.NONE));
         release.ifPresent(version -> text.append("    version: \"" + version + "\"\n"));
+        if (cluster.restrictions().enforcesCapabilities()) {
+            text.append("    enforce_capabilities: true\n");
+        }
+        if (cluster.restrictions().isLimitedToOne()) {
+            text.append("    one_virtual_cluster: true\n");
+        }
         if (cluster.isGlobal()) {
             text.append("    regions: [us-east1, us-west1, europe-west1]\n");
         }

@@ -41,7 +41,8 @@ class DemoEngineTest {
                         false,
                         1,
                         Optional.empty(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        new DemoRequest.Restrictions(false, false)),
                 new DemoRequest.Access(
                         "127.0.0.1",
                         List.of(new DemoRequest.FirstPorts(17_000, 17_100)),

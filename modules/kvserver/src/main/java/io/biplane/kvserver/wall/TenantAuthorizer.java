@@ -114,6 +114,22 @@ public final class TenantAuthorizer {
                 + ")");
     }
 
+    /**
+     * Why the tenant may not use a service of the node that is no KV request; empty when it may.
+     */
+    public static Optional<String> refusal(
+            TenantId tenant, Capability needed, TenantDirectory directory) {
+        if (tenant.isSystem() || directory.access(tenant).granted().contains(needed)) {
+            return Optional.empty();
+        }
+        return Optional.of("client tenant does not have capability "
+                + switch (needed) {
+                    case CAN_USE_NODELOCAL_STORAGE -> "to use nodelocal storage";
+                    case CAN_VIEW_NODE_INFO -> "to query cluster node metadata";
+                    default -> "\"" + needed + "\"";
+                });
+    }
+
     private static Optional<String> serviceRefusal(TenantAccess access) {
         return access.mode().isServed()
                 ? Optional.empty()

@@ -13,6 +13,7 @@ import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.files.FileService;
 import io.biplane.node.join.ClusterSeat;
 import io.biplane.sqlserver.control.RemoteAccess;
+import io.biplane.sqlserver.control.TenantPolicy;
 
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
  * @param binary version of the program
  * @param join addresses of the machines on which the other nodes lie now, as {@code --join}
  * @param isVirtualized whether the cluster was initialized with {@code --virtualized}
+ * @param policy restricts its virtual clusters
  * @param files where backups are kept
  */
 public record NodeBoot(
@@ -36,6 +38,7 @@ public record NodeBoot(
         ClusterVersion binary,
         List<String> join,
         boolean isVirtualized,
+        TenantPolicy policy,
         Kv kv,
         FileService.Places files,
         RemoteAccess remoteAccess) {

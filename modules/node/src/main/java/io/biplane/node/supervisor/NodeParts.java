@@ -20,6 +20,7 @@ import io.biplane.kvserver.node.KvNode;
 import io.biplane.kvserver.node.KvNodeConfig;
 import io.biplane.kvserver.node.KvNodeRefs;
 import io.biplane.kvserver.store.Store;
+import io.biplane.kvserver.wall.TenantAuthorizer;
 import io.biplane.node.change.NodeChange;
 import io.biplane.node.change.VersionStored;
 import io.biplane.node.files.FileService;
@@ -265,6 +266,10 @@ final class NodeParts {
                 questions,
                 RecoveryStatements::new,
                 new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
+                new TenantServerSetup.Limits(
+                        boot.policy(),
+                        (tenant, capability) -> TenantAuthorizer.refusal(
+                                tenant, capability, kv.tenants().current())),
                 new TenantServerSetup.Rpc(
                         seat.cluster(),
                         boot.remoteAccess(),
@@ -360,7 +365,7 @@ final class NodeParts {
      * What the key-value layer works by: who may reach it, and the settings that change its pace.
      */
     private void tellKv(ControlState state) {
-        kv.tenants().set(state.directory());
+        kv.tenants().set(state.directory(boot.policy()));
         clock.settings().set(state.systemSettings());
     }
 

@@ -11,6 +11,7 @@ import io.biplane.recovery.format.Metadata;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -114,11 +115,14 @@ public final class RestorePlanner {
             KvTransaction transaction, RestorePlan plan, Metadata metadata, Coverage coverage) {
         return unit == RestorePlan.Unit.VIRTUAL_CLUSTER
                 ? TenantData.add(
+                                context,
                                 transaction,
-                                statement
-                                        .newName()
-                                        .orElse(new Query.Name(coverage.tenantName(), 0)))
-                        .map(plan::into)
+                                new ControlStatement.CreateVirtualCluster(
+                                        false,
+                                        statement
+                                                .newName()
+                                                .orElse(new Query.Name(coverage.tenantName(), 0))))
+                        .map(row -> plan.into(row.id()))
                 : new Publisher(plan, metadata, coverage.tenant(), context.user())
                         .check(transaction)
                         .map(catalog -> plan);

@@ -1,7 +1,6 @@
 package io.biplane.recovery.standby;
 
 import io.biplane.base.id.TenantId;
-import io.biplane.kv.server.ServiceMode;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
@@ -13,6 +12,7 @@ import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceStream;
 import io.biplane.recovery.source.SourceUri;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
@@ -24,8 +24,6 @@ import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.control.Transactions;
-import io.biplane.sqlserver.record.DataState;
-import io.biplane.sqlserver.record.TenantRecord;
 
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +57,7 @@ final class StreamCreation {
                         context.kv(),
                         transaction -> checkVirtualized(transaction)
                                 .flatMap(allowed -> TenantData.isFree(
-                                        transaction, statement.name(), statement.isIfNotExists())))
+                                        context, transaction, creation(statement.isIfNotExists()))))
                 .flatMap(isFree -> isFree
                         ? SourceUri.resolve(statement.source().uri(), context).flatMap(this::start)
                         : Promise.ready(true))
@@ -103,21 +101,18 @@ final class StreamCreation {
         String description = Unparser.unparse(new ReplicationStatement.Create(
                 false,
                 statement.name(),
+                statement.like(),
                 new ReplicationStatement.Source(statement.source().name(), uri.toString()),
                 statement.options()));
         return Transactions.run(
                         context.kv(),
-                        transaction -> TenantData.add(transaction, statement.name())
-                                .then(destination -> {
-                                    IngestionPlan plan = plan(destination, uri, stream);
+                        transaction -> TenantData.add(context, transaction, creation(false))
+                                .then(row -> {
+                                    IngestionPlan plan = plan(row.id(), uri, stream);
                                     ingestions.create(
                                             transaction,
                                             id,
-                                            new TenantRecord(
-                                                    destination,
-                                                    statement.name().text(),
-                                                    DataState.ADD,
-                                                    ServiceMode.NONE),
+                                            row,
                                             plan,
                                             IngestionState.initial(
                                                     plan,
@@ -125,16 +120,21 @@ final class StreamCreation {
                                                     options.retentionOrDefault()),
                                             description);
                                 })
-                                .flatMap(destination -> options.hasReader()
+                                .flatMap(row -> options.hasReader()
                                         ? Readers.add(
                                                         context,
                                                         transaction,
-                                                        destination,
+                                                        row.id(),
                                                         statement.name().text())
-                                                .map(added -> destination)
-                                        : Promise.ready(destination)))
-                .then(destination -> ingestions.created(id, destination))
-                .map(destination -> true);
+                                                .map(added -> row)
+                                        : Promise.ready(row)))
+                .then(row -> ingestions.created(id, row.id()))
+                .map(row -> true);
+    }
+
+    private ControlStatement.CreateVirtualCluster creation(boolean isIfNotExists) {
+        return new ControlStatement.CreateVirtualCluster(
+                isIfNotExists, statement.name(), statement.like());
     }
 
     private IngestionPlan plan(TenantId destination, SourceUri uri, SourceStream stream) {

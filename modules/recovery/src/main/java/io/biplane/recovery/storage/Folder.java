@@ -1,6 +1,8 @@
 package io.biplane.recovery.storage;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.kv.server.Capability;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
@@ -39,6 +41,12 @@ final class Folder implements ExternalStorage {
         return switch (uri.scheme()) {
             case S3 -> Promise.ready(new Folder(uri, inHost, viaNode(context, Optional.empty())));
             case NODELOCAL -> {
+                context.server().refusal(Capability.CAN_USE_NODELOCAL_STORAGE).ifPresent(reason -> {
+                    throw SqlError.of(SqlState.INSUFFICIENT_PRIVILEGE, reason)
+                            .hint("In the system virtual cluster, grant the capability "
+                                    + Capability.CAN_USE_NODELOCAL_STORAGE + ".")
+                            .toException();
+                });
                 NodeId node = new NodeId(Integer.parseInt(uri.host()));
                 yield Promise.ready(new Folder(uri, folder, viaNode(context, Optional.of(node))));
             }

@@ -46,6 +46,7 @@ public record DemoRequest(
      * @param hasLoad whether simulated clients are busy beside the real ones
      * @param release such as {@code 25.2}; empty for the default
      * @param standby a second cluster with as many nodes, in the same places
+     * @param restrictions apply to both clusters
      */
     public record Cluster(
             Optional<Path> scenario,
@@ -56,7 +57,8 @@ public record DemoRequest(
             boolean hasLoad,
             long seed,
             Optional<String> release,
-            Optional<Standby> standby) {
+            Optional<Standby> standby,
+            Restrictions restrictions) {
         public Cluster {
             localities = List.copyOf(localities);
         }
@@ -68,6 +70,9 @@ public record DemoRequest(
      * @param release empty for that of the primary
      */
     public record Standby(Optional<String> release) {}
+
+    /** The cluster keys {@code enforce_capabilities} and {@code one_virtual_cluster}. */
+    public record Restrictions(boolean enforcesCapabilities, boolean isLimitedToOne) {}
 
     /**
      * Where a cluster listens. If a port is in use, the next free block is taken.

@@ -16,6 +16,8 @@ import java.util.Optional;
  *     control experiment)
  * @param virtualClusters application virtual clusters as written, also when {@code virtualized} is
  *     false: each names a share of tables and ranges then, all of them inside {@code system}
+ * @param enforcesCapabilities whether a shared service has only the capabilities granted to it
+ * @param isLimitedToOne whether a second application virtual cluster is refused
  * @param settings set in the system virtual cluster before scenario zero, in file order
  * @param secure whether clients use TLS and prove themselves by SCRAM-SHA-256, as they do unless a
  *     cluster is started insecure
@@ -29,6 +31,8 @@ public record ClusterSpec(
         ClusterVersion version,
         boolean virtualized,
         List<VirtualClusterSpec> virtualClusters,
+        boolean enforcesCapabilities,
+        boolean isLimitedToOne,
         List<SettingSpec> settings,
         boolean secure,
         int cores,

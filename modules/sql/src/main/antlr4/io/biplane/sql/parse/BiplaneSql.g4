@@ -293,7 +293,7 @@ externalConnection
 // ---- replication ----
 
 replication
-    : CREATE virtualClusterWord (IF NOT EXISTS)? clusterName FROM replicationSource
+    : CREATE virtualClusterWord (IF NOT EXISTS)? clusterName (LIKE clusterSpec)? FROM replicationSource
     | ALTER virtualClusterWord clusterSpec replicationAction
     | showReplication
     ;
@@ -376,9 +376,9 @@ explain : EXPLAIN ANALYZE? (LPAREN name (COMMA name)* RPAREN)? statement ;
 // ---- control plane ----
 
 virtualCluster
-    : SHOW virtualClusters
-    | SHOW virtualClusterWord clusterSpec
-    | CREATE virtualClusterWord (IF NOT EXISTS)? clusterName
+    : SHOW (virtualClusters | virtualClusterWord clusterSpec) (WITH CAPABILITIES)?
+    | CREATE virtualClusterWord (IF NOT EXISTS)? clusterName (LIKE clusterSpec)?
+    | ALTER virtualClusterWord clusterSpec (GRANT | REVOKE) (ALL CAPABILITIES | CAPABILITY capability (COMMA capability)*)
     | DROP virtualClusterWord (IF EXISTS)? clusterSpec IMMEDIATE?
     | ALTER virtualClusterWord clusterSpec RENAME TO clusterName
     | ALTER virtualClusterWord clusterSpec START SERVICE (SHARED | EXTERNAL)
@@ -386,6 +386,8 @@ virtualCluster
     | ALTER virtualClusterWord clusterSpec SET CLUSTER SETTING variable (EQ | TO) settingValue
     | ALTER virtualClusterWord clusterSpec RESET CLUSTER SETTING variable
     ;
+
+capability : name (EQ (NULL | settingValue))? ;
 
 virtualClusterWord : VIRTUAL CLUSTER | TENANT ;
 virtualClusters : VIRTUAL CLUSTERS | TENANTS ;
@@ -446,7 +448,7 @@ privileges : ALL PRIVILEGES? | privilege (COMMA privilege)* ;
 privilege : name | SELECT | CREATE | REFERENCES ;
 grantOption : WITH GRANT name ;
 optionFor : GRANT name FOR ;
-grantWord : GRANTS | PRIVILEGES | OWNED | OWNER | REASSIGN | SCHEMA ;
+grantWord : CAPABILITIES | CAPABILITY | GRANTS | PRIVILEGES | OWNED | OWNER | REASSIGN | SCHEMA ;
 
 userOption : PASSWORD (string | NULL) | LOGIN | NOLOGIN ;
 roles : name (COMMA name)* ;
@@ -594,6 +596,7 @@ nonReserved
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
+CAPABILITIES : 'capabilities' ; CAPABILITY : 'capability' ;
 GRANTS : 'grants' ; PRIVILEGES : 'privileges' ; OWNED : 'owned' ; OWNER : 'owner' ; REASSIGN : 'reassign' ; SCHEMA : 'schema' ;
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;

@@ -6,12 +6,14 @@ import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Restricted;
 import io.biplane.sql.ast.ZoneStatement;
+import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -27,6 +29,11 @@ public interface ControlPlane {
      * reached (08000) or the outcome is unknown (40003).
      */
     Promise<ControlReply> submit(ControlStatement statement);
+
+    /** What the client is told beside the result of a statement that has succeeded. */
+    default Optional<Notice> notice(ControlStatement statement) {
+        return Optional.empty();
+    }
 
     /**
      * Has the other SQL servers of the virtual cluster read its tables' descriptors anew. By

@@ -8,7 +8,7 @@
  * the last.
  *
  * <p>Leaves out: what the statements do. States, services, versions and values of settings are the
- * SQL server's. Capabilities, replication and rewinding parse as unsupported (0A000).
+ * SQL server's.
  *
  * <p>Invariants: no statement about another virtual cluster leaves a session that is not the
  * system's.

@@ -22,6 +22,7 @@ public sealed interface ControlStatement extends Statement, Restricted
                 ControlStatement.SetClusterSetting,
                 ControlStatement.ShowClusterSetting,
                 ControlStatement.ShowClusterSettings,
+                AlterCapabilities,
                 UserStatement {
     /** The tag of a statement that returns no rows; {@code SHOW} for others. */
     @Override
@@ -78,6 +79,8 @@ public sealed interface ControlStatement extends Statement, Restricted
 
         R alterService(AlterService statement);
 
+        R alterCapabilities(AlterCapabilities statement);
+
         R setClusterSetting(SetClusterSetting statement);
 
         R showClusterSetting(ShowClusterSetting statement);
@@ -88,7 +91,8 @@ public sealed interface ControlStatement extends Statement, Restricted
     }
 
     /** {@code SHOW VIRTUAL CLUSTERS} and {@code SHOW VIRTUAL CLUSTER spec}; rows ordered by id. */
-    record ShowVirtualClusters(TenantSpec target) implements ControlStatement {
+    record ShowVirtualClusters(TenantSpec target, boolean hasCapabilities)
+            implements ControlStatement {
 
         @Override
         public List<SystemPrivilege> privileges() {
@@ -115,7 +119,8 @@ public sealed interface ControlStatement extends Statement, Restricted
 
         @Override
         public String text(Quoting quoting) {
-            return "SHOW VIRTUAL CLUSTER " + ControlChecks.text(target, quoting);
+            return "SHOW VIRTUAL CLUSTER " + ControlChecks.text(target, quoting)
+                    + (hasCapabilities ? " WITH CAPABILITIES" : "");
         }
 
         @Override
@@ -124,8 +129,12 @@ public sealed interface ControlStatement extends Statement, Restricted
         }
     }
 
-    /** {@code CREATE VIRTUAL CLUSTER [IF NOT EXISTS] name}. */
-    record CreateVirtualCluster(boolean isIfNotExists, Name name) implements ControlStatement {
+    /** {@code CREATE VIRTUAL CLUSTER [IF NOT EXISTS] name [LIKE spec]}. */
+    record CreateVirtualCluster(boolean isIfNotExists, Name name, Optional<TenantSpec> like)
+            implements ControlStatement {
+        public CreateVirtualCluster(boolean isIfNotExists, Name name) {
+            this(isIfNotExists, name, Optional.empty());
+        }
 
         @Override
         public List<SystemPrivilege> privileges() {
@@ -153,7 +162,9 @@ public sealed interface ControlStatement extends Statement, Restricted
         @Override
         public String text(Quoting quoting) {
             return "CREATE VIRTUAL CLUSTER " + (isIfNotExists ? "IF NOT EXISTS " : "")
-                    + quoting.name(name.text());
+                    + quoting.name(name.text())
+                    + like.map(spec -> " LIKE " + ControlChecks.text(spec, quoting))
+                            .orElse("");
         }
 
         @Override

@@ -60,7 +60,12 @@ public sealed interface ReplicationStatement extends RecoveryStatement {
     }
 
     /** {@code CREATE VIRTUAL CLUSTER name FROM REPLICATION OF …}. */
-    record Create(boolean isIfNotExists, Name name, Source source, Options options)
+    record Create(
+            boolean isIfNotExists,
+            Name name,
+            Optional<TenantSpec> like,
+            Source source,
+            Options options)
             implements ReplicationStatement {
         @Override
         public TenantSpec target() {

@@ -1,5 +1,6 @@
 package io.biplane.sql.parse;
 
+import io.biplane.sql.ast.AlterCapabilities;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.TenantSpec;
@@ -22,16 +23,27 @@ final class ControlBuilder {
             return new ControlStatement.ShowVirtualClusters(
                     context.virtualClusters() != null
                             ? TenantSpec.All.ALL
-                            : spec(context.clusterSpec()));
+                            : spec(context.clusterSpec()),
+                    context.CAPABILITIES() != null);
         }
         if (context.CREATE() != null) {
             return new ControlStatement.CreateVirtualCluster(
-                    context.IF() != null, name(context.clusterName()));
+                    context.IF() != null,
+                    name(context.clusterName()),
+                    Optional.ofNullable(context.clusterSpec()).map(ControlBuilder::spec));
         }
         TenantSpec target = spec(context.clusterSpec());
         if (context.DROP() != null) {
             return new ControlStatement.DropVirtualCluster(
                     target, context.IF() != null, context.IMMEDIATE() != null);
+        }
+        if (context.GRANT() != null || context.REVOKE() != null) {
+            return new AlterCapabilities(
+                    target,
+                    context.GRANT() != null,
+                    context.capability().stream()
+                            .map(ControlBuilder::capability)
+                            .toList());
         }
         if (context.RENAME() != null) {
             return new ControlStatement.RenameVirtualCluster(target, name(context.clusterName()));
@@ -51,6 +63,18 @@ final class ControlBuilder {
                 context.SHARED() != null
                         ? ControlStatement.ServiceAction.START_SHARED
                         : ControlStatement.ServiceAction.START_EXTERNAL);
+    }
+
+    private static AlterCapabilities.Item capability(BiplaneSqlParser.CapabilityContext context) {
+        Name name = Names.name(context.name());
+        if (context.NULL() != null) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "parameter \"" + name.text() + "\" requires a Boolean value",
+                    name.position());
+        }
+        return new AlterCapabilities.Item(
+                name, Optional.ofNullable(context.settingValue()).map(ControlBuilder::settingText));
     }
 
     static ControlStatement clusterSetting(BiplaneSqlParser.ClusterSettingContext context) {

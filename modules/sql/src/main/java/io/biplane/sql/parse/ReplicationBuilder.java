@@ -38,6 +38,7 @@ final class ReplicationBuilder {
             return new ReplicationStatement.Create(
                     context.IF() != null,
                     ControlBuilder.name(context.clusterName()),
+                    Optional.ofNullable(context.clusterSpec()).map(ControlBuilder::spec),
                     source(context.replicationSource()),
                     options(context.replicationSource()));
         }

@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.ReplicationStatement;
 
@@ -17,8 +18,9 @@ final class ReplicationUnparser {
     static String unparse(ReplicationStatement statement) {
         String target = statement.targetText(Unparser.QUOTING);
         if (statement instanceof ReplicationStatement.Create create) {
-            return "CREATE VIRTUAL CLUSTER " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
-                    + target + " FROM " + source(create.source(), create.options());
+            return Unparser.unparse(new ControlStatement.CreateVirtualCluster(
+                            create.isIfNotExists(), create.name(), create.like()))
+                    + " FROM " + source(create.source(), create.options());
         }
         if (statement instanceof ReplicationStatement.Show show) {
             return "SHOW VIRTUAL CLUSTER " + target + " WITH "

@@ -456,7 +456,8 @@ public final class SqlSession {
             if (control.isChange()) {
                 transaction.endIfUntouched();
             }
-            return runner.control(control, work);
+            return runner.control(control, work)
+                    .then(done -> controlPlane.notice(control).ifPresent(notices::add));
         }
         if (statement instanceof Statement.CreateTable create) {
             create.ignored().forEach(name -> notices.add(Notice.ignored(name.text())));

@@ -512,12 +512,16 @@ final class StatementRunner {
     }
 
     private void checkAlone(String tag) {
-        if (transaction.state() == SessionState.IN_TRANSACTION) {
+        boolean isReadOnly = transaction
+                .open()
+                .map(TransactionScope.Open::isReadOnly)
+                .orElse(variables.isReadOnly());
+        if (!isReadOnly && transaction.state() == SessionState.IN_TRANSACTION) {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION,
                     tag + " cannot be used inside a multi-statement transaction");
         }
-        if (variables.isReadOnly()) {
+        if (isReadOnly) {
             throw new SqlException(
                     SqlState.READ_ONLY_TRANSACTION,
                     "cannot execute " + tag + " in a read-only transaction");

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.control;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.settings.registry.ActingSettings;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
@@ -10,6 +11,8 @@ import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.error.Notice;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -76,6 +79,22 @@ final class ClusterSettingStatements {
                 .flatMap(done ->
                         Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE))
                 .then(done -> emit(context, String.valueOf(target), setting, value));
+    }
+
+    /** Tells a client that the value it has set changes nothing. */
+    static Optional<Notice> notice(ControlStatement.SetClusterSetting statement) {
+        String name =
+                SettingsRegistry.instance().require(statement.setting().text()).name();
+        return statement
+                .value()
+                .flatMap(value -> ActingSettings.instance().waitsFor(name))
+                .map(mechanism -> new Notice(
+                        Notice.Severity.NOTICE,
+                        SqlError.of(
+                                        SqlState.SUCCESSFUL_COMPLETION,
+                                        "setting \"" + name
+                                                + "\" is stored, but has no effect in the simulation")
+                                .detail("Not modelled: " + mechanism + ".")));
     }
 
     private static Key overrideKey(

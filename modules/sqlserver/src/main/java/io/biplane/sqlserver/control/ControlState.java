@@ -101,20 +101,12 @@ public record ControlState(
         return served;
     }
 
-    /**
-     * What the wall is to know. A virtual cluster with shared service has every capability. Source:
-     * docs/reference/virtual-clusters.md §7.
-     */
-    public TenantDirectory directory() {
+    /** What the wall is to know. */
+    public TenantDirectory directory(TenantPolicy policy) {
         TreeMap<TenantId, TenantAccess> access = new TreeMap<>();
         for (TenantRecord tenant : tenants.values()) {
             if (!tenant.id().isSystem()) {
-                ServiceMode mode = tenant.serviceMode();
-                access.put(
-                        tenant.id(),
-                        mode == ServiceMode.SHARED
-                                ? TenantAccess.unrestricted(mode)
-                                : TenantAccess.of(mode));
+                access.put(tenant.id(), policy.access(tenant, version()));
             }
         }
         return new TenantDirectory(access, readers());

@@ -9,12 +9,14 @@ import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.admin.ZonePort;
+import io.biplane.sql.ast.AlterCapabilities;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Restricted;
 import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.ast.ZoneStatement;
+import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.KvTransaction;
@@ -23,6 +25,7 @@ import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sqlserver.record.UserRecord;
 
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -208,6 +211,18 @@ public final class NodeControlPlane
     @Override
     public Promise<ControlReply> alterService(ControlStatement.AlterService statement) {
         return ServiceStatements.alter(context, statement);
+    }
+
+    @Override
+    public Promise<ControlReply> alterCapabilities(AlterCapabilities statement) {
+        return CapabilityStatements.alter(context, statement);
+    }
+
+    @Override
+    public Optional<Notice> notice(ControlStatement statement) {
+        return statement instanceof ControlStatement.SetClusterSetting set
+                ? ClusterSettingStatements.notice(set)
+                : Optional.empty();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.server.Capability;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
@@ -14,6 +15,7 @@ import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** A tenant server as its statements see it; the answers are the newest this node has. */
@@ -47,6 +49,11 @@ public interface ServerView {
     RemoteAccess remoteAccess();
 
     ZoneDefaults zoneDefaults();
+
+    TenantPolicy policy();
+
+    /** Why this node's kv-server denies the virtual cluster a capability; empty if it has it. */
+    Optional<String> refusal(Capability capability);
 
     /** The node's; rows of SQL servers expire by it. */
     HybridClock clock();

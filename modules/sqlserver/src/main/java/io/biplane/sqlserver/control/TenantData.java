@@ -86,17 +86,31 @@ public final class TenantData {
         });
     }
 
+    /** The same for one that a user asks for: it counts towards the limit, and may have LIKE. */
+    public static Promise<TenantRecord> add(
+            ControlContext context,
+            KvTransaction transaction,
+            ControlStatement.CreateVirtualCluster create) {
+        create.check();
+        return all(transaction)
+                .flatMap(tenants -> TenantStatements.insert(
+                        transaction,
+                        tenants,
+                        TenantStatements.admit(context, tenants, create).orElseThrow(),
+                        create,
+                        DataState.ADD));
+    }
+
     /**
-     * Whether no virtual cluster has the name. If one does, it fails with 42710 unless
-     * {@code isIfNotExists}.
+     * Whether no virtual cluster has the name. If one does, it fails with 42710 unless the
+     * statement has IF NOT EXISTS. It also fails if the statement would be refused otherwise.
      */
     public static Promise<Boolean> isFree(
-            KvTransaction transaction, Query.Name name, boolean isIfNotExists) {
+            ControlContext context,
+            KvTransaction transaction,
+            ControlStatement.CreateVirtualCluster create) {
         return all(transaction)
-                .map(tenants -> TenantStatements.newId(
-                                tenants,
-                                new ControlStatement.CreateVirtualCluster(isIfNotExists, name))
-                        .isPresent());
+                .map(tenants -> TenantStatements.admit(context, tenants, create).isPresent());
     }
 
     /** Gives a new virtual cluster's span a range of its own. It can be repeated. */

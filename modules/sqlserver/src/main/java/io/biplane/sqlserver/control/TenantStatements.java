@@ -16,11 +16,13 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.DroppedObject;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.record.TenantCapabilities;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.TenantReplication;
 import io.biplane.sqlserver.record.UserRecord;
@@ -53,8 +55,11 @@ final class TenantStatements {
             ControlStatement.ShowVirtualClusters statement,
             RecoveryPort recovery) {
         return Transactions.run(context.kv(), Transactions::tenants)
-                .flatMap(tenants -> chosen(tenants, statement.target(), recovery))
-                .map(rows -> new ControlReply.Rows(COLUMNS, rows));
+                .flatMap(tenants -> chosen(tenants, statement.target(), recovery)
+                        .map(rows -> statement.hasCapabilities()
+                                ? CapabilityStatements.shown(
+                                        new ControlReply.Rows(COLUMNS, rows), tenants)
+                                : new ControlReply.Rows(COLUMNS, rows)));
     }
 
     private static Promise<List<Object[]>> chosen(
@@ -95,7 +100,7 @@ final class TenantStatements {
         return Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
-                                .map(tenants -> newId(tenants, statement)))
+                                .map(tenants -> admit(context, tenants, statement)))
                 .flatMap(id -> id.isEmpty()
                         ? Promise.<ControlReply>ready(ControlReply.Done.DONE)
                         : create(context, id.get(), statement));
@@ -108,8 +113,7 @@ final class TenantStatements {
                         context.kv(), transaction -> addOwnRowsIfFree(context, transaction, id)))
                 .flatMap(done -> Transactions.run(
                         context.kv(),
-                        transaction -> Transactions.tenants(transaction)
-                                .map(tenants -> insert(transaction, tenants, id, statement))))
+                        transaction -> insertIfFree(context, transaction, id, statement)))
                 .flatMap(isNew -> isNew
                         ? Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE)
                         : create(context, statement));
@@ -134,19 +138,64 @@ final class TenantStatements {
     }
 
     /** Inserts the row; false when somebody took the id meanwhile. */
-    private static Boolean insert(
+    private static Promise<Boolean> insertIfFree(
+            ControlContext context,
+            KvTransaction transaction,
+            TenantId id,
+            ControlStatement.CreateVirtualCluster statement) {
+        return Transactions.tenants(transaction)
+                .flatMap(tenants -> admit(context, tenants, statement).equals(Optional.of(id))
+                        ? insert(transaction, tenants, id, statement, DataState.READY)
+                                .map(row -> true)
+                        : Promise.ready(false));
+    }
+
+    /** Buffers the row, with the capabilities and overrides of the virtual cluster after LIKE. */
+    static Promise<TenantRecord> insert(
             KvTransaction transaction,
             List<TenantRecord> tenants,
             TenantId id,
-            ControlStatement.CreateVirtualCluster statement) {
-        Optional<TenantId> free = newId(tenants, statement);
-        if (!free.equals(Optional.of(id))) {
-            return false;
-        }
-        TenantRecord row =
-                new TenantRecord(id, statement.name().text(), DataState.READY, ServiceMode.NONE);
+            ControlStatement.CreateVirtualCluster statement,
+            DataState state) {
+        Optional<TenantRecord> template = statement.like().map(spec -> template(tenants, spec));
+        TenantRecord row = new TenantRecord(id, statement.name().text(), state, ServiceMode.NONE)
+                .with(template.map(TenantRecord::capabilities).orElse(TenantCapabilities.DEFAULT));
         transaction.insert(SystemTables.tenant(id), row.encode());
-        return true;
+        if (template.isEmpty()) {
+            return Promise.ready(row);
+        }
+        return Transactions.scan(transaction, SystemTables.overrides(), new ArrayList<>())
+                .map(overrides -> {
+                    for (ScanPage.Pair override : overrides) {
+                        SystemTables.OverrideKey key = SystemTables.overrideOf(override.key());
+                        if (key.target() == template.get().id().value()) {
+                            transaction.put(
+                                    SystemTables.override(id, key.name()), override.value());
+                        }
+                    }
+                    return row;
+                });
+    }
+
+    private static TenantRecord template(List<TenantRecord> tenants, TenantSpec like) {
+        if (like.isSystem()) {
+            throw new SqlException(
+                    SqlState.WRONG_OBJECT_TYPE, "cannot use the system tenant as config template");
+        }
+        return Transactions.find(tenants, like);
+    }
+
+    /** As {@link #newId}, but also fails for a wrong LIKE, and if the cluster has no room. */
+    static Optional<TenantId> admit(
+            ControlContext context,
+            List<TenantRecord> tenants,
+            ControlStatement.CreateVirtualCluster statement) {
+        Optional<TenantId> id = newId(tenants, statement);
+        if (id.isPresent()) {
+            statement.like().ifPresent(spec -> template(tenants, spec));
+            context.server().policy().checkRoom(tenants);
+        }
+        return id;
     }
 
     /** The next id; empty when the name exists and that is all right. */

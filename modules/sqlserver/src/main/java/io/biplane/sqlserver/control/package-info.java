@@ -9,7 +9,7 @@
  * through {@link io.biplane.sqlserver.control.CoordinatorPort}.
  * {@link io.biplane.sqlserver.control.ControlState} is one node's copy of the system's rows.
  *
- * <p>Leaves out: replication streams, capabilities' statements.
+ * <p>Leaves out: replication streams.
  *
  * <p>Invariants: a statement that answered well has been committed, and this node's own copy has
  * seen it; a refused one changed nothing.

@@ -21,7 +21,8 @@ public record TenantRecord(
         DataState dataState,
         ServiceMode serviceMode,
         TenantReplication replication,
-        long epoch) {
+        long epoch,
+        TenantCapabilities capabilities) {
     /** The system virtual cluster's row, which never changes. */
     public static final TenantRecord SYSTEM =
             new TenantRecord(TenantId.SYSTEM, "system", DataState.READY, ServiceMode.SHARED);
@@ -33,29 +34,41 @@ public record TenantRecord(
 
     private static final String EPOCH = "epoch";
 
-    /** A virtual cluster that has no part in replication. */
+    /** A virtual cluster with the default capabilities and no part in replication. */
     public TenantRecord(TenantId id, String name, DataState dataState, ServiceMode serviceMode) {
-        this(id, name, dataState, serviceMode, TenantReplication.NONE, 0);
+        this(
+                id,
+                name,
+                dataState,
+                serviceMode,
+                TenantReplication.NONE,
+                0,
+                TenantCapabilities.DEFAULT);
     }
 
     public TenantRecord with(TenantReplication next) {
-        return new TenantRecord(id, name, dataState, serviceMode, next, epoch);
+        return new TenantRecord(id, name, dataState, serviceMode, next, epoch, capabilities);
+    }
+
+    public TenantRecord with(TenantCapabilities next) {
+        return new TenantRecord(id, name, dataState, serviceMode, replication, epoch, next);
     }
 
     public TenantRecord withServiceMode(ServiceMode mode) {
-        return new TenantRecord(id, name, dataState, mode, replication, epoch);
+        return new TenantRecord(id, name, dataState, mode, replication, epoch, capabilities);
     }
 
     public TenantRecord withName(String newName) {
-        return new TenantRecord(id, newName, dataState, serviceMode, replication, epoch);
+        return new TenantRecord(
+                id, newName, dataState, serviceMode, replication, epoch, capabilities);
     }
 
     public TenantRecord withDataState(DataState state) {
-        return new TenantRecord(id, name, state, serviceMode, replication, epoch);
+        return new TenantRecord(id, name, state, serviceMode, replication, epoch, capabilities);
     }
 
     public TenantRecord withEpoch(long next) {
-        return new TenantRecord(id, name, dataState, serviceMode, replication, next);
+        return new TenantRecord(id, name, dataState, serviceMode, replication, next, capabilities);
     }
 
     /** The row's value. */
@@ -63,6 +76,7 @@ public record TenantRecord(
         List<String> cells = new ArrayList<>(List.of(name, dataState.name(), serviceMode.name()));
         SortedMap<String, String> optional = new TreeMap<>();
         replication.write(optional);
+        capabilities.write(optional);
         if (epoch > 0) {
             optional.put(EPOCH, String.valueOf(epoch));
         }
@@ -84,6 +98,7 @@ public record TenantRecord(
                 DataState.valueOf(cells.get(1)),
                 ServiceMode.valueOf(cells.get(2)),
                 TenantReplication.read(optional),
-                Long.parseLong(optional.getOrDefault(EPOCH, "0")));
+                Long.parseLong(optional.getOrDefault(EPOCH, "0")),
+                TenantCapabilities.read(optional));
     }
 }

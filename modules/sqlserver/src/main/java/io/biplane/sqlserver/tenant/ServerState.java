@@ -7,11 +7,13 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.server.Capability;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.control.RemoteAccess;
 import io.biplane.sqlserver.control.ServerView;
+import io.biplane.sqlserver.control.TenantPolicy;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
@@ -178,6 +180,16 @@ final class ServerState implements ServerView {
     @Override
     public ZoneDefaults zoneDefaults() {
         return setup.zoneDefaults();
+    }
+
+    @Override
+    public TenantPolicy policy() {
+        return setup.limits().policy();
+    }
+
+    @Override
+    public Optional<String> refusal(Capability capability) {
+        return setup.limits().refusal().apply(tenant(), capability);
     }
 
     @Override

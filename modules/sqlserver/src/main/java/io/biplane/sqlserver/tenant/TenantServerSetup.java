@@ -12,17 +12,20 @@ import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.route.KvClient;
+import io.biplane.kv.server.Capability;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.RemoteAccess;
+import io.biplane.sqlserver.control.TenantPolicy;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.job.JobType;
 import io.biplane.sqlserver.rpc.RpcService;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,6 +39,7 @@ import java.util.function.Predicate;
  * @param coordinator way to the node's coordinator
  * @param recovery runs the statements on backups
  * @param zoneDefaults what zones start from
+ * @param limits what the virtual clusters may do
  * @param costs CPU time of SQL work
  * @param services the machine
  * @param jobTypes the kinds of job that the servers run
@@ -47,6 +51,7 @@ public record TenantServerSetup(
         ActorRef<CoordinatorClient.Question> coordinator,
         Function<ControlContext, RecoveryPort> recovery,
         ZoneDefaults zoneDefaults,
+        Limits limits,
         Rpc rpc,
         SqlCostModel costs,
         HostServices services,
@@ -57,6 +62,13 @@ public record TenantServerSetup(
      * @param services offered by the system cluster's server
      */
     public record Rpc(ClusterId cluster, RemoteAccess access, List<RpcService> services) {}
+
+    /**
+     * @param refusal the kv-server's reason to deny a virtual cluster a capability; empty if it has
+     *     it
+     */
+    public record Limits(
+            TenantPolicy policy, BiFunction<TenantId, Capability, Optional<String>> refusal) {}
 
     /** Where they run. */
     NodeId node() {

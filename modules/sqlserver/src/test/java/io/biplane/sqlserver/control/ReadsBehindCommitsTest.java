@@ -15,6 +15,7 @@ import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.server.Capability;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
@@ -153,6 +154,16 @@ class ReadsBehindCommitsTest {
     }
 
     private record Server(HostServices services) implements ServerView {
+        @Override
+        public TenantPolicy policy() {
+            return TenantPolicy.DEFAULT;
+        }
+
+        @Override
+        public Optional<String> refusal(Capability capability) {
+            return Optional.empty();
+        }
+
         @Override
         public TenantId tenant() {
             return TenantId.SYSTEM;

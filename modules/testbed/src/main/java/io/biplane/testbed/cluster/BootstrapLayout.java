@@ -22,6 +22,7 @@ import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.sql.types.KeyEncoding;
+import io.biplane.sqlserver.control.TenantPolicy;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
@@ -183,7 +184,8 @@ final class BootstrapLayout {
         for (int i = 0; i < config.virtualClusters().size(); i++) {
             VirtualClusterConfig cluster = config.virtualClusters().get(i);
             TenantRecord row = new TenantRecord(
-                    tenant(i), cluster.name(), DataState.READY, ServiceMode.SHARED);
+                            tenant(i), cluster.name(), DataState.READY, ServiceMode.SHARED)
+                    .with(TenantPolicy.capabilitiesAtBoot(config.version()));
             ClusterVersion version = cluster.version().orElse(config.version());
             addTenantRows(builder, row, version, cluster.settings());
         }
@@ -273,6 +275,7 @@ final class BootstrapLayout {
                         .map(SimNode::name)
                         .toList(),
                 config.virtualized(),
+                config.policy(),
                 new NodeBoot.Kv(
                         config.storage().engine(),
                         config.storage().cacheBytes(),

@@ -7,6 +7,7 @@ import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.node.supervisor.EngineKind;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.SettingAssignment;
+import io.biplane.sqlserver.control.TenantPolicy;
 import io.biplane.storage.cache.BlockCache;
 
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.List;
  * @param virtualClusters those that serve from the beginning; ids from 3 up in order
  * @param settings of the system virtual cluster, in order
  * @param storage how data is kept
+ * @param policy restricts its virtual clusters
  */
 public record ClusterConfig(
         List<NodeConfig> nodes,
@@ -30,7 +32,8 @@ public record ClusterConfig(
         boolean virtualized,
         List<VirtualClusterConfig> virtualClusters,
         List<SettingAssignment> settings,
-        Storage storage) {
+        Storage storage,
+        TenantPolicy policy) {
     public ClusterConfig {
         nodes = List.copyOf(nodes);
         virtualClusters = List.copyOf(virtualClusters);
@@ -92,7 +95,8 @@ public record ClusterConfig(
         for (int i = 1; i <= nodeCount; i++) {
             nodes.add(NodeConfig.of(i));
         }
-        return new ClusterConfig(nodes, version, true, List.of(), List.of(), Storage.DEFAULT);
+        return new ClusterConfig(
+                nodes, version, true, List.of(), List.of(), Storage.DEFAULT, TenantPolicy.DEFAULT);
     }
 
     /** What it is called where a simulation has several; empty for the only one. */
@@ -115,27 +119,33 @@ public record ClusterConfig(
     public ClusterConfig with(VirtualClusterConfig virtualCluster) {
         List<VirtualClusterConfig> more = new ArrayList<>(virtualClusters);
         more.add(virtualCluster);
-        return new ClusterConfig(nodes, version, virtualized, more, settings, storage);
+        return new ClusterConfig(nodes, version, virtualized, more, settings, storage, policy);
     }
 
     public ClusterConfig with(String setting, String value) {
         List<SettingAssignment> more = new ArrayList<>(settings);
         more.add(new SettingAssignment(setting, value));
-        return new ClusterConfig(nodes, version, virtualized, virtualClusters, more, storage);
+        return new ClusterConfig(
+                nodes, version, virtualized, virtualClusters, more, storage, policy);
+    }
+
+    public ClusterConfig with(TenantPolicy newPolicy) {
+        return new ClusterConfig(
+                nodes, version, virtualized, virtualClusters, settings, storage, newPolicy);
     }
 
     public ClusterConfig withNodes(List<NodeConfig> newNodes) {
         return new ClusterConfig(
-                newNodes, version, virtualized, virtualClusters, settings, storage);
+                newNodes, version, virtualized, virtualClusters, settings, storage, policy);
     }
 
     public ClusterConfig withStorage(Storage newStorage) {
         return new ClusterConfig(
-                nodes, version, virtualized, virtualClusters, settings, newStorage);
+                nodes, version, virtualized, virtualClusters, settings, newStorage, policy);
     }
 
     /** The same with everything in the system virtual cluster. */
     public ClusterConfig unvirtualized() {
-        return new ClusterConfig(nodes, version, false, virtualClusters, settings, storage);
+        return new ClusterConfig(nodes, version, false, virtualClusters, settings, storage, policy);
     }
 }

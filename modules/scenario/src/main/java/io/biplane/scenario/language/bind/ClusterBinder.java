@@ -48,6 +48,7 @@ final class ClusterBinder {
                 .filter(own -> own.isSure(ClusterKeys.VERSION))
                 .map(own -> own.value(ClusterKeys.VERSION));
         checkVirtualClusters(fields, active);
+        checkLimit(fields);
         checkSettings(fields, ClusterKeys.SETTINGS, Known.SYSTEM, active);
         if (fields.isBroken()) {
             return Optional.empty();
@@ -61,6 +62,8 @@ final class ClusterBinder {
                 fields.has(ClusterKeys.VIRTUAL_CLUSTERS) || !streams.isOnlyStandby(entry.key())
                         ? virtualClusters(fields, version)
                         : List.of(),
+                fields.value(ClusterKeys.ENFORCE_CAPABILITIES),
+                fields.value(ClusterKeys.ONE_VIRTUAL_CLUSTER),
                 settings(fields, ClusterKeys.SETTINGS),
                 fields.value(ClusterKeys.SECURE),
                 fields.value(ClusterKeys.CORES),
@@ -151,6 +154,21 @@ final class ClusterBinder {
                                 ? "nodes: " + regions.size() + ", or fewer regions"
                                 : "leave the region out, or place a node there under 'localities'");
             }
+        }
+    }
+
+    private void checkLimit(Fields fields) {
+        List<MapShape.Named<String, Fields>> all =
+                fields.optional(ClusterKeys.VIRTUAL_CLUSTERS).orElse(List.of());
+        if (all.size() > 1
+                && Stream.of(ClusterKeys.ONE_VIRTUAL_CLUSTER, ClusterKeys.VIRTUALIZED)
+                        .allMatch(key -> fields.isSure(key) && fields.value(key))) {
+            context.report(
+                    all.get(1).position(),
+                    Problem.Kind.MEANING,
+                    "'" + all.get(1).key()
+                            + "' is a second virtual cluster, and 'one_virtual_cluster' is true",
+                    "remove it, or remove 'one_virtual_cluster'");
         }
     }
 

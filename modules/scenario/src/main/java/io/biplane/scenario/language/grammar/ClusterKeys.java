@@ -121,6 +121,18 @@ public final class ClusterKeys {
             "settings",
             SETTINGS_SHAPE,
             "Cluster settings set in the system virtual cluster before the scenario begins.");
+    public static final SchemaKey<Boolean> ENFORCE_CAPABILITIES = defaulted(
+            "enforce_capabilities",
+            Names.BOOLEAN,
+            "false",
+            "Whether a virtual cluster has only the capabilities granted to it. Otherwise, from 24.1, a"
+                    + " shared service has them all.");
+    public static final SchemaKey<Boolean> ONE_VIRTUAL_CLUSTER = defaulted(
+            "one_virtual_cluster",
+            Names.BOOLEAN,
+            "false",
+            "Whether a second virtual cluster beside system is refused, as the modelled system's"
+                    + " documentation has it. A reader does not count.");
     public static final SchemaKey<Boolean> SECURE = defaulted(
             "secure",
             Names.BOOLEAN,
@@ -172,6 +184,8 @@ public final class ClusterKeys {
             VERSION,
             VIRTUALIZED,
             VIRTUAL_CLUSTERS,
+            ENFORCE_CAPABILITIES,
+            ONE_VIRTUAL_CLUSTER,
             SETTINGS,
             SECURE,
             CORES,
