@@ -11,6 +11,8 @@ import io.biplane.sql.session.ResultColumn;
 import io.biplane.sql.session.StatementResult;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -105,6 +107,29 @@ class ReplicationStatementsTest {
                             STANDBY,
                             "SELECT description FROM [SHOW JOBS] WHERE job_type LIKE 'REPL%'"))
                     .containsExactly(CREATE.replace("root", "u:redacted"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"24.3, REPLICATION", "25.4, REPLICATIONDEST"})
+    void when_aUserIsNoAdmin_then_changesNeedTheReleasesReplicationPrivilege(
+            String release, String privilege) {
+        try (UserSessions sessions =
+                new UserSessions(UserSessions.config(ClusterVersion.parse(release)), "system")) {
+            String create = CREATE.replace("CLUSTER main", "CLUSTER copy");
+            assertThat(UserSessions.answer(sessions.ada, SHOW))
+                    .contains("42501", "MANAGEVIRTUALCLUSTER");
+
+            sessions.root("GRANT SYSTEM MANAGEVIRTUALCLUSTER TO ada");
+            assertThat(UserSessions.answer(sessions.ada, SHOW)).contains("ready");
+            for (String change : List.of(create, ALTER + "PAUSE REPLICATION")) {
+                assertThat(UserSessions.answer(sessions.ada, change))
+                        .isEqualTo(
+                                "42501 user ada does not have " + privilege + " system privilege");
+            }
+
+            sessions.root("GRANT SYSTEM " + privilege + " TO ada");
+            assertThat(UserSessions.answer(sessions.ada, create)).endsWith("no such host");
         }
     }
 

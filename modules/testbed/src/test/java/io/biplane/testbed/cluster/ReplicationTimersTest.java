@@ -111,7 +111,7 @@ class ReplicationTimersTest {
     }
 
     @Test
-    void when_theBufferIsFull_then_itIsFlushedEarlyAndTheSourceWaits() {
+    void when_theBufferIsFull_then_itIsFlushedEarly() {
         try (ReplicationPair pair = new ReplicationPair(
                 quick(primary(1)),
                 standby(1)
@@ -123,6 +123,30 @@ class ReplicationTimersTest {
 
             // A buffer takes no further batch once it is full, and the source's batches are larger.
             assertThat(pair.measured(ReplicationMeasurement.Flushed.class)).hasSizeGreaterThan(2);
+        }
+    }
+
+    @Test
+    void when_aFlushIsStuck_then_theProcessorStopsReadingOnceItsBufferIsFull() {
+        try (ReplicationPair pair = new ReplicationPair(
+                quick(primary(1)), quick(standby(3)).with(CONSUMER + "kv_buffer_size", "1 KiB"))) {
+            pair.load("east.main", 100);
+            pair.run(STANDBY, CREATE);
+            pair.catchUp(20);
+            int before = pair.measured(ReplicationMeasurement.Admitted.class).size();
+
+            ActiveRule cut =
+                    pair.sim.network().partition(List.of("west.n1"), List.of("west.n2", "west.n3"));
+            for (int i = 0; i < 10; i++) {
+                pair.run("east.main", "UPDATE t SET v = '" + i + "'");
+                pair.runFor(1);
+            }
+
+            assertThat(pair.measured(ReplicationMeasurement.Admitted.class))
+                    .as("one batch in each buffer")
+                    .hasSize(before + 2);
+            cut.end();
+            pair.assertCatchesUp(30);
         }
     }
 
