@@ -25,4 +25,5 @@ expect:
   always: [no_lost_writes(kv)]
   overall: { kv.errors: 0 }
   during cut: { dr.lag: "> 3m" }
-  within 1m of resume: { dr.lag: < 30s }
+  # The default timers add up to 31 s.
+  within 1m of resume: { dr.lag: < 32s }

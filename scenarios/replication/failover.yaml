@@ -12,6 +12,6 @@ timeline:
   - { after: lost, wait: 5s, id: switch, failover: dr }
 horizon: 90s
 expect:
-  overall: { dr.rpo: < 30s, dr.rto: < 60s, dr.lost_writes: "> 0" }
-  before lost: { dr.lag: < 30s }
+  overall: { dr.rpo: < 32s, dr.rto: < 60s, dr.lost_writes: "> 0" }
+  before lost: { dr.lag: < 32s }
   after switch: { orders.errors: 0 }

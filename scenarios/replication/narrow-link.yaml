@@ -22,6 +22,6 @@ timeline:
 horizon: 180s
 
 expect:
-  before narrow: { dr.lag: < 30s }
+  before narrow: { dr.lag: < 32s }
   during narrow: { dr.lag: "> 40s", kv.errors: 0, kv.p50: < 1.2x before }
-  within 50s of narrow: { dr.lag: < 30s }
+  within 50s of narrow: { dr.lag: < 32s }

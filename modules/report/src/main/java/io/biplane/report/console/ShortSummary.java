@@ -61,14 +61,22 @@ public final class ShortSummary {
         List<String> lines = new ArrayList<>(List.of(""));
         lines.addAll(
                 Screen.wrap(style.plain(Headline.of(result)), Screen.COLUMNS, HEADLINE_LINES_MAX));
-        List<Screen.Block> blocks = List.of(
+        Screen.Block streams = summary.streams();
+        Screen.Block expectations = summary.expectations();
+        List<Screen.Block> blocks = new ArrayList<>(List.of(
                 summary.steps(),
-                summary.streams(),
+                streams,
                 summary.clients(),
                 summary.trouble(),
                 summary.notes(),
-                summary.expectations());
-        lines.addAll(Screen.fit(blocks, LINES_MAX - lines.size(), style));
+                expectations));
+        int linesLeft = LINES_MAX - lines.size();
+        // The streams must not push out the first failure.
+        if (!Screen.fit(blocks, linesLeft, style)
+                .containsAll(expectations.entries().get(0))) {
+            blocks.remove(streams);
+        }
+        lines.addAll(Screen.fit(blocks, linesLeft, style));
         return lines;
     }
 
@@ -107,10 +115,13 @@ public final class ShortSummary {
     private Screen.Block streams() {
         List<List<String>> entries = new ArrayList<>();
         for (VariantResult variant : result.variants()) {
-            variant.course()
-                    .streams()
-                    .forEach(stream -> StreamWords.of(stream)
-                            .forEach(text -> entries.add(entry(prefix(variant) + text))));
+            // Compared variants get one line each, if they have a failover to compare.
+            StreamWords.headline(variant)
+                    .filter(any -> result.variants().size() > 1)
+                    .map(Stream::of)
+                    .orElseGet(() -> variant.course().streams().stream()
+                            .flatMap(stream -> StreamWords.of(stream).stream()))
+                    .forEach(text -> entries.add(entry(prefix(variant) + text)));
         }
         return new Screen.Block("REPLICATION", List.of(), entries, 4);
     }

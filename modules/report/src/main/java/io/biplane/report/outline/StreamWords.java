@@ -30,7 +30,7 @@ public final class StreamWords {
     }
 
     /** For the headline: the first failover of a variant, if it was complete. */
-    static Optional<String> headline(VariantResult variant) {
+    public static Optional<String> headline(VariantResult variant) {
         return variant.course().streams().stream()
                 .flatMap(stream -> stream.failovers().stream())
                 .findFirst()
