@@ -146,7 +146,11 @@ final class HeldLocks {
         }
         TreeMap<Key, Timestamp> left = new TreeMap<>(readAt);
         for (KvRequest other : others) {
-            left.subMap(other.span().start(), other.span().end()).clear();
+            // A later statement's read may have seen the change already.
+            Timestamp since = ((KvRequest.Refresh) other).since();
+            left.subMap(other.span().start(), other.span().end())
+                    .values()
+                    .removeIf(at -> !since.isAfter(at));
         }
         List<KvRequest> requests = new ArrayList<>();
         left.forEach((key, at) -> requests.add(new KvRequest.Refresh(Span.of(key), at)));
