@@ -18,14 +18,14 @@
  * </pre>
  *
  * <p>Reads over several ranges are split, one message a range, and put together; a batch that
- * writes must lie in one range.
+ * writes is divided by range and committed by {@link io.biplane.kv.txn.Coordinator}.
  *
  * <p>Invariants: each Send gets exactly one answer while the process lives; an Unavailable write
  * had no effect and will have none; repeated writes keep their {@code TxnId}, by which the
  * leaseholder makes them take effect once.
  *
- * <p>Left out: transactions over ranges; gossip (the meta range's location is given at start and
- * refreshed by answers, and searched for when its known replicas fail).
+ * <p>Left out: gossip (the meta range's location is given at start and refreshed by answers, and
+ * searched for when its known replicas fail).
  *
  * <p>Sources: CockroachDB {@code kvclient/kvcoord/dist_sender.go}, {@code rangecache};
  * docs/reference/operations.md §7.

@@ -20,8 +20,9 @@
  * version of it; a write batch takes effect once for each {@code TxnId}; evaluation changes nothing
  * but the timestamp cache.
  *
- * <p>Left out: intents, transaction records, conflicts between transactions other than by
- * validation.
+ * <p>A commit over ranges lays {@link io.biplane.kvserver.evaluate.Intents} at its staged time, or
+ * above the reads and versions of their keys. No read at or above an intent is served until it is
+ * resolved.
  *
  * <p>Sources: CockroachDB {@code kvserver/batcheval}, {@code tscache}, {@code spanlatch};
  * docs/reference/operations.md §8.

@@ -117,7 +117,7 @@ public final class Registration {
         bufferedBytes = 0;
     }
 
-    /** @param closedNow the replica's closed timestamp */
+    /** @param closedNow the replica's closed timestamp, held below the oldest intent in the span */
     public Page next(Engine engine, Timestamp closedNow) {
         if (hasGap && scan.isEmpty()) {
             hasGap = false;

@@ -7,8 +7,7 @@
  * <p>Invariants: a resolved timestamp follows all versions at or below it. Memory per registration
  * is bounded: when its buffer overflows, it scans again from its resolved timestamp.
  *
- * <p>Left out: intents, which would hold the resolved timestamp back, and limits on concurrent
- * scans.
+ * <p>Left out: limits on concurrent scans.
  *
  * <p>Thread and time: owned by the range's replica.
  *

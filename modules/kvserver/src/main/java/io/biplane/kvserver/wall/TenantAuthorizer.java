@@ -20,6 +20,7 @@ import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a batch may pass the wall. Pure: the directory is passed in.
@@ -82,16 +83,16 @@ public final class TenantAuthorizer {
 
     /** The system cluster follows these keys when it pushes or recovers the transaction. */
     private static Optional<Key> foreignKeyOfTxn(BatchRequest batch, Span own) {
-        for (KvRequest request : batch.requests()) {
-            if (request instanceof KvRequest.Stage stage) {
-                for (Key key : stage.writes()) {
-                    if (!own.contains(key)) {
-                        return Optional.of(key);
-                    }
-                }
-            }
+        if (batch.meta().isEmpty() && !(batch.requests().get(0) instanceof KvRequest.Stage)) {
+            return Optional.empty(); // a range accepts a Stage nowhere else
         }
-        return batch.meta().map(TxnMeta::anchor).filter(anchor -> !own.contains(anchor));
+        Stream<Key> writes = batch.requests().stream()
+                .flatMap(request -> request instanceof KvRequest.Stage stage
+                        ? stage.writes().stream()
+                        : Stream.empty());
+        return Stream.concat(batch.meta().map(TxnMeta::anchor).stream(), writes)
+                .filter(key -> !own.contains(key))
+                .findFirst();
     }
 
     private static AdminOperation operation(KvRequest.Admin request) {
