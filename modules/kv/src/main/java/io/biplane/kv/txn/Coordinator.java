@@ -76,6 +76,7 @@ public final class Coordinator {
         }
         router.send(batch, routed -> {
             if (routed instanceof Routed.Replied replied) {
+                txn.ifPresent(own -> own.waitsFor.clear());
                 caller.accept(replied.reply());
                 if (txn.isPresent() && batch.writes()) {
                     if (replied.reply() instanceof BatchReply.Ok) {

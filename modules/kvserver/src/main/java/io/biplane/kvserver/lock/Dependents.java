@@ -4,6 +4,7 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.api.WaitEdge;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class Dependents {
             byTxn.computeIfAbsent(probe.txn(), first -> new LinkedHashSet<>()).add(start);
         }
         forgetOld(nowNanos);
-        return List.copyOf(byTxn.getOrDefault(probe.txn(), Set.of()));
+        return List.copyOf(byTxn.getOrDefault(probe.txn(), Collections.emptySet()));
     }
 
     private void forgetOld(long nowNanos) {

@@ -8,6 +8,7 @@ import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -205,7 +206,7 @@ public final class LockTable {
 
     /** The batches of a transaction that are queued in a span. */
     public List<TxnId> queuedIn(TxnId txn, Span span) {
-        return queued.getOrDefault(txn, Set.of()).stream()
+        return queued.getOrDefault(txn, Collections.emptySet()).stream()
                 .filter(batch ->
                         span.contains(Objects.requireNonNull(places.get(batch)).key()))
                 .toList();

@@ -58,6 +58,13 @@ final class Waits {
     /** How long a batch stays parked in a queue that moves, and how long it may be away. */
     private static final long POLL_NANOS = Nanos.SECONDS;
 
+    /**
+     * A batch without a transaction takes no part in deadlock detection, but a transaction may be
+     * waiting for it, as for a descriptor. After this time it ends the commit that is in its way.
+     * Our choice; in the modelled system a reader pushes the writer's timestamp.
+     */
+    private static final long STALLED_COMMIT_NANOS = 5 * Nanos.SECONDS;
+
     /** Our choice, above what a transaction's default budget allows. */
     private static final int LOCKS_MAX = 500_000;
 
@@ -393,7 +400,10 @@ final class Waits {
             slow.forEach(holder -> pushes.push(table, holder, overrules(batch, holder)));
         } else {
             slow = waiter.met.stream().map(Intent::txn).distinct().toList();
-            Pushes.pushHolders(context, waiter.met, holder -> overrules(batch, holder));
+            boolean isStalled =
+                    batch.meta().isEmpty() && nowNanos - waiter.sinceNanos >= STALLED_COMMIT_NANOS;
+            Pushes.pushHolders(
+                    context, waiter.met, holder -> isStalled || overrules(batch, holder));
         }
         if (patienceLeft(waiter, batch.locking(), nowNanos) <= 0) {
             unpark(waiter);

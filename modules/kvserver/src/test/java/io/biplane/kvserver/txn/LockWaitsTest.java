@@ -321,6 +321,20 @@ class LockWaitsTest {
     }
 
     @Test
+    void when_aCommitWaitsForALock_then_itDelaysTheReadersOfItsOtherRowsForFiveSecondsAtMost() {
+        LockingClient holder = holding(1, A);
+        var commit = waiting(LockingClient.call(cluster, 2, blind(put(A, "1"), put(B, "1"))));
+        var read = waiting(LockingClient.call(cluster, 3, blind(new KvRequest.Get(B))));
+
+        cluster.run(5_500 * MILLIS);
+
+        assertThat(read).isDone();
+        assertThat(value(read)).isEqualTo("0");
+        assertThat(await(commit)).isInstanceOf(BatchReply.TxnAborted.class);
+        assertThat(await(holder.commit(put(A, "2")))).isInstanceOf(BatchReply.Ok.class);
+    }
+
+    @Test
     void when_theRangeSplits_then_bothHalvesKeepLocksAndQueues() {
         LockingClient holder = holding(1, A);
         await(holder.lock(A2));
