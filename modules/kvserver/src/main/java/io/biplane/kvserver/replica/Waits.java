@@ -137,10 +137,9 @@ final class Waits {
     Evaluation evaluate(
             BatchEvaluator evaluator, BatchRequest batch, RangeDescriptor range, Timestamp now) {
         if (batch.requests().get(0) instanceof KvRequest.OfLocks request) {
-            return new Evaluation(
-                    new BatchReply.Ok(List.of(respond(request, range.span())), now),
-                    Optional.empty(),
-                    now);
+            // It reads no row and has no latch, so it does not count as a read at this time.
+            BatchReply reply = new BatchReply.Ok(List.of(respond(request, range.span())), now);
+            return new Evaluation(reply, Optional.empty(), Timestamp.ZERO);
         }
         if (batch.isLockingRead()) {
             return lock(evaluator, batch, now);
