@@ -216,6 +216,15 @@ public final class BulkKv {
         return clearFrom(span, droppedAt, false);
     }
 
+    /**
+     * The same for a dropped virtual cluster. Reads of its past then fail, and so does a rangefeed,
+     * which would otherwise empty a standby.
+     */
+    public Promise<Boolean> clearTenantIfCollected(TenantId tenant, Timestamp droppedAt) {
+        Invariant.check(!tenant.isSystem(), "the system cluster is to be cleared");
+        return clearFrom(TenantKeys.span(tenant), droppedAt, true);
+    }
+
     /** Removes a virtual cluster's data at once, even if protected. Reads of its past then fail. */
     public Promise<?> clearTenant(TenantId tenant) {
         Invariant.check(!tenant.isSystem(), "the system cluster is to be cleared");

@@ -18,7 +18,6 @@ import io.biplane.sqlserver.zone.ZoneTree;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Clears the data of a dropped index, table, database or virtual cluster. The ranges decide when:
@@ -68,7 +67,7 @@ public final class GcJob implements JobType {
         if (ageNanos < FIRST_WAIT.toNanos()) {
             return Promise.ready(waiting(droppedAt, droppedAt.wallNanos() + FIRST_WAIT.toNanos()));
         }
-        return clear(job, dropped.spans(), droppedAt)
+        return clear(job, dropped, droppedAt)
                 .map(isCleared -> isCleared
                         ? succeeded(dropped)
                         : waiting(
@@ -78,9 +77,13 @@ public final class GcJob implements JobType {
     }
 
     /** Whether all spans are cleared. Tables of one database may have different TTLs. */
-    private static Promise<Boolean> clear(JobContext job, List<Span> spans, Timestamp droppedAt) {
+    private static Promise<Boolean> clear(
+            JobContext job, DroppedObject dropped, Timestamp droppedAt) {
+        if (dropped.isTenant()) {
+            return job.control().bulk().clearTenantIfCollected(dropped.tenant(), droppedAt);
+        }
         Promise<Boolean> all = Promise.ready(true);
-        for (Span span : spans) {
+        for (Span span : dropped.spans()) {
             all = all.flatMap(areCleared -> job.control()
                     .bulk()
                     .clearIfCollected(span, droppedAt)

@@ -43,4 +43,31 @@ class ReplicatedBulkChangesTest {
             pair.assertCatchesUp(30);
         }
     }
+
+    @Test
+    @Tag("slow")
+    void when_theSourceIsDroppedAndClearedBetweenHeartbeats_then_theStandbyKeepsItsRows() {
+        try (ReplicationPair pair = ReplicationPair.of(1)) {
+            pair.load(MAIN, 5);
+            pair.run(MAIN, "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 5");
+            pair.run(
+                    STANDBY,
+                    "SET CLUSTER SETTING " + ReplicationPair.CONSUMER
+                            + "heartbeat_frequency = '1h'",
+                    ReplicationPair.CREATE);
+            pair.catchUp(20);
+
+            pair.run(PRIMARY, FailoverTest.ALTER + "STOP SERVICE", "DROP VIRTUAL CLUSTER main");
+            pair.runFor(130);
+
+            assertThat(pair.rows(
+                            PRIMARY,
+                            "SELECT status FROM [SHOW JOBS] WHERE job_type = 'SCHEMA CHANGE GC'"))
+                    .containsExactly("succeeded");
+            assertThat(pair.status("status")).isEqualTo("replication error");
+            pair.run(STANDBY, FailoverTest.LATEST);
+            FailoverTest.serve(pair, "west", 5);
+            assertThat(pair.rows("west.main", "SELECT count(*) FROM t")).containsExactly("5");
+        }
+    }
 }
