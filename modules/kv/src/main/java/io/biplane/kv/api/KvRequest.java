@@ -127,8 +127,8 @@ public sealed interface KvRequest {
      * Removes all versions in a span, so that reads of the past no longer see them. Answered by
      * {@link KvResponse.Progress}, which resumes at the span's start if nothing was done.
      *
-     * <p>A range that closes timestamps or is protected keeps its history: unless the threshold is
-     * raised, it writes deletes instead.
+     * <p>A range that closes timestamps, is protected or is fenced keeps its history: unless the
+     * threshold is raised, it writes deletes instead.
      *
      * @param collectedUpTo nothing is done until the range's GC threshold has reached this time
      * @param raisesThreshold whether reads of the range's past fail afterwards

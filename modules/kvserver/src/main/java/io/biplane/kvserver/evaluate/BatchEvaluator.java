@@ -153,8 +153,9 @@ public final class BatchEvaluator {
             }
             if (clear.raisesThreshold()) {
                 effect.clear(page.span()).collectGarbage(page.span(), at);
-            } else if (isClosing || garbage.isProtected()) {
-                // A rangefeed, now or from the protected time, must see the rows go.
+            } else if (isClosing || garbage.isProtected() || fences.isRaised(clear.span())) {
+                // A rangefeed, now or from the protected time, must see the rows go. A failover
+                // protects its fenced ranges, which learn that only at their next look.
                 progress = page.deleteAll(at, effect);
             } else {
                 effect.clear(page.span());

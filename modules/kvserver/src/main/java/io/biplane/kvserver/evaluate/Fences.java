@@ -5,6 +5,7 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
@@ -77,6 +78,11 @@ public final class Fences {
     /** Whether this replica has applied the fence at which the batch's epoch began. */
     boolean hasReached(BatchRequest batch) {
         return epoch(batch.tenant()) >= batch.epoch();
+    }
+
+    /** Whether the virtual cluster that owns a span was ever fenced here. */
+    boolean isRaised(Span span) {
+        return epoch(TenantKeys.owner(span.start())) > 0;
     }
 
     private long epoch(TenantId owner) {

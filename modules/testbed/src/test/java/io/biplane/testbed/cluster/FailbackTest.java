@@ -137,4 +137,24 @@ class FailbackTest {
 
         assertThat(pair.error(PRIMARY, FROM_WEST)).contains("history retained since");
     }
+
+    @Test
+    void when_theNewPrimaryClearsATableDroppedBeforeTheStream_then_theFailbackRemovesItsRows() {
+        pair.run(STANDBY, "DROP VIRTUAL CLUSTER main");
+        pair.run("east.main", "DROP TABLE t");
+        pair.runFor(1);
+        pair.run(STANDBY, CREATE);
+        pair.catchUp(20);
+        pair.run(STANDBY, LATEST);
+        serve(pair, "west", 3);
+        pair.runFor(60);
+        assertThat(pair.rows(
+                        "west.main",
+                        "SELECT status FROM [SHOW JOBS] WHERE job_type = 'SCHEMA CHANGE GC'"))
+                .containsExactly("succeeded");
+
+        pair.run(PRIMARY, STOP, FROM_WEST);
+
+        pair.assertCatchesUp(20);
+    }
 }
