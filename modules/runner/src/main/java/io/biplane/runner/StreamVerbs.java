@@ -120,7 +120,10 @@ final class StreamVerbs {
                     leg.to(),
                     sql.complete(leg.to(), time),
                     () -> !wasRequested && leg.hasFailoverTime(),
-                    () -> poll(leg.to(), "data_state", "ready", () -> serve(leg)));
+                    () -> {
+                        leg.onClientsFollow();
+                        poll(leg.to(), "data_state", "ready", () -> serve(leg));
+                    });
         }
 
         private void serve(Leg leg) {

@@ -64,6 +64,36 @@ class FailoverMeasuresTest {
         assertThat(firstByNew - lastByOld - value(result, "dr.rto")).isBetween(0.0, 100e6);
     }
 
+    @Test
+    void when_aTrialFailoverIsUndone_then_onlyTheRealOneIsMeasured(@TempDir Path folder)
+            throws Exception {
+        String trial = """
+                scenario: a trial, and then a planned failover
+                clusters:
+                  east: { nodes: 1, storage: heap }
+                  west: { nodes: 1, storage: heap }
+                streams: { dr: { from: east.main, to: west.main } }
+                load: { kv: { cluster: east, workload: kv, clients: 2, rate: 2/s, read_percent: 50, keys: 100, timeout: 60s } }
+                timeline:
+                  - { at: 15s, sql: { virtual_cluster: west.system, statement: ALTER VIRTUAL CLUSTER main COMPLETE REPLICATION TO LATEST } }
+                  - at: 30s
+                    sql:
+                      virtual_cluster: west.system
+                      statement: ALTER VIRTUAL CLUSTER main START REPLICATION OF main ON 'postgresql://root@east'
+                  - { at: 35s, failover: { stream: dr, planned: true } }
+                horizon: 70s
+                strict: true
+                expect: { always: [no_lost_writes(kv)] }
+                """;
+
+        VariantResult result = ScenarioRuns.text(trial, 1, folder).variants().get(0);
+
+        assertThat(result.verdict())
+                .as("%s", result.findings().checks())
+                .isEqualTo(RunVerdict.PASSED);
+        assertThat(value(result, "dr.lost_writes")).isZero();
+    }
+
     private static double value(VariantResult result, String name) {
         return result.findings().measures().stream()
                 .filter(measure -> measure.name().equals(name))

@@ -36,6 +36,12 @@ public final class Leg {
     /** When it became ready, or else its job ended. */
     private long endedAtNanos = CommittedVersions.NEVER;
 
+    /** When the next job into the same virtual cluster began. */
+    private long replacedAtNanos = CommittedVersions.NEVER;
+
+    /** Whether a step moves the source's clients once the failover is complete. */
+    private boolean movesClients;
+
     record Entered(ReplicationStatus status, long atNanos) {}
 
     Leg(JobRecord job, String from, String to, long nowNanos) {
@@ -70,6 +76,15 @@ public final class Leg {
             completedAtNanos = OptionalLong.of(nowNanos);
             endedAtNanos = Math.min(endedAtNanos, nowNanos);
         }
+    }
+
+    void onReplaced(long nowNanos) {
+        replacedAtNanos = Math.min(replacedAtNanos, nowNanos);
+    }
+
+    /** Notes that the source's clients will follow the failover. */
+    public void onClientsFollow() {
+        movesClients = true;
     }
 
     /** The id of the ingestion job. */
@@ -116,6 +131,14 @@ public final class Leg {
 
     long beganAtNanos() {
         return beganAtNanos;
+    }
+
+    long replacedAtNanos() {
+        return replacedAtNanos;
+    }
+
+    boolean movesClients() {
+        return movesClients;
     }
 
     long endedAtNanos() {

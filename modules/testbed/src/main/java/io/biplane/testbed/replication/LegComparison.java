@@ -75,6 +75,7 @@ final class LegComparison {
                         version.tombstone())));
         this.standby = spans.stream()
                 .flatMap(span -> standby.in(ReplicatedSpans.rewrite(span, from, to)))
+                .filter(stay -> stay.fromNanos() < leg.replacedAtNanos())
                 .toList();
     }
 

@@ -134,9 +134,25 @@ public final class StreamAudit {
                                 ReplicationStatus.PENDING_FAILOVER, ReplicationStatus.FAILING_OVER)
                         .stream()
                         .map(this::sinceZero)
-                        .filter(atNanos -> atNanos <= endNanos)
+                        .filter(atNanos -> atNanos <= endNanos && !isTrial(leg))
                         .mapToObj(atNanos -> failover(leg, comparison, atNanos, runEndNanos))
                         .findFirst());
+    }
+
+    /**
+     * Whether the source kept its clients and its writes after a failover, so that none is lost.
+     */
+    private boolean isTrial(Leg leg) {
+        int next = legs.indexOf(leg) + 1;
+        boolean isReversed = next < legs.size() && legs.get(next).to().equals(leg.from());
+        if (!leg.isComplete() || leg.movesClients() || isReversed) {
+            return false;
+        }
+        long completedAtNanos = sinceZero(leg.completedAtNanos().orElseThrow());
+        return operations.stream()
+                .anyMatch(operation -> operation.doneAtNanos() > completedAtNanos
+                        && SimClusters.nameIn(operation.gateway())
+                                .equals(SimClusters.nameIn(leg.from())));
     }
 
     private List<StreamCourse.Lag> lag(Leg leg, long endNanos) {

@@ -121,6 +121,9 @@ public final class StreamWatch {
             return;
         }
         if (stream.legs().stream().noneMatch(leg -> leg.job() == job.id())) {
+            stream.legs().stream()
+                    .filter(earlier -> earlier.to().equals(to))
+                    .forEach(earlier -> earlier.onReplaced(simulation.nowNanos()));
             stream.legs()
                     .add(new Leg(
                             job,
