@@ -20,6 +20,10 @@ public final class UriCredentials {
      */
     private static final Pattern USER_INFO = Pattern.compile("(://[^/:@\\s'\"]*+:)[^?\\s\"]+(?=@)");
 
+    /** It may contain an apostrophe too, unless that can end a SQL literal. */
+    private static final Pattern PASSWORD_PARAMETER =
+            Pattern.compile("([?&]password=)(?:[^&\\s'\"]++|'++(?=[^&\\s\",;)\\]}]))++");
+
     private UriCredentials() {}
 
     /** The text with {@code redacted} in place of each credential. */
@@ -32,6 +36,7 @@ public final class UriCredentials {
 
     /** The same for query parameters only, in any part of a URI. */
     public static String redactParameters(String text) {
-        return PARAMETER.matcher(text).replaceAll("$1redacted");
+        String withoutPassword = PASSWORD_PARAMETER.matcher(text).replaceAll("$1redacted");
+        return PARAMETER.matcher(withoutPassword).replaceAll("$1redacted");
     }
 }

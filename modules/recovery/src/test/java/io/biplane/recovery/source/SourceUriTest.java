@@ -48,4 +48,10 @@ class SourceUriTest {
         assertThat(SourceUri.parse("postgresql://u@east?crdb_route=gateway").isGatewayOnly())
                 .isTrue();
     }
+
+    @Test
+    void when_aPasswordParameterHasAnApostrophe_then_allOfItIsRedacted() {
+        assertThat(SourceUri.parse("postgresql://u@h?password=it's!&sslmode=require"))
+                .hasToString("postgresql://u@h?password=redacted&sslmode=require");
+    }
 }

@@ -45,6 +45,10 @@ public final class UriLiterals {
 
     private static final Pattern PASSWORD_PARAMETER = Pattern.compile("(?s)([?&]password=)(.+)");
 
+    /** {@code user:password@host} or libpq's {@code password=…}. The server rejects both. */
+    private static final Pattern WITHOUT_SCHEME =
+            Pattern.compile("(?is)(?!.*://)(?:[^:]*+:.*@|.*password\\s*+=).*");
+
     private UriLiterals() {}
 
     /** @param substitute maps a password, still percent-encoded, to the text that replaces it */
@@ -86,10 +90,13 @@ public final class UriLiterals {
             UnaryOperator<String> substitute) {
         StringBuilder replaced = new StringBuilder();
         int copied = statement.a;
-        for (Token token : tokens) {
-            Optional<Matcher> uri = value(token).map(SOURCE_URI::matcher).filter(Matcher::matches);
+        for (int i = 1; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            boolean isSource = precedesUri(tokens.get(i - 1));
+            Optional<String> uri =
+                    value(token).flatMap(written -> withoutPassword(written, isSource, substitute));
             if (uri.isPresent()) {
-                String value = sourceUri(uri.get(), substitute);
+                String value = uri.get();
                 replaced.append(UriCredentials.redact(
                                 text.getText(Interval.of(copied, token.getStartIndex() - 1))))
                         .append("'" + value.replace("'", "''") + "'");
@@ -97,6 +104,22 @@ public final class UriLiterals {
             }
         }
         return replaced + UriCredentials.redact(text.getText(Interval.of(copied, statement.b)));
+    }
+
+    /** Empty if the literal is no replication URI, and no attempt at one. */
+    private static Optional<String> withoutPassword(
+            String written, boolean isSource, UnaryOperator<String> substitute) {
+        Matcher uri = SOURCE_URI.matcher(written);
+        if (uri.matches()) {
+            return Optional.of(sourceUri(uri, substitute));
+        }
+        return isSource && WITHOUT_SCHEME.matcher(written).matches()
+                ? Optional.of("(redacted)")
+                : Optional.empty();
+    }
+
+    private static boolean precedesUri(Token token) {
+        return token.getType() == BiplaneSqlLexer.ON || token.getType() == BiplaneSqlLexer.AS;
     }
 
     private static String sourceUri(Matcher parts, UnaryOperator<String> substitute) {
@@ -143,9 +166,8 @@ public final class UriLiterals {
      */
     private static boolean hasUriParameter(List<Token> tokens) {
         for (int i = 1; i < tokens.size(); i++) {
-            int before = tokens.get(i - 1).getType();
             if (tokens.get(i).getType() == BiplaneSqlLexer.PLACEHOLDER
-                    && (before == BiplaneSqlLexer.ON || before == BiplaneSqlLexer.AS)) {
+                    && precedesUri(tokens.get(i - 1))) {
                 return true;
             }
         }

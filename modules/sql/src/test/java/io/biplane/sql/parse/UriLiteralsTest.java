@@ -57,4 +57,13 @@ class UriLiteralsTest {
                         .hasParameter())
                 .isFalse();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"u:HUSH@h:26257", "host=h user=u password=HUSH"})
+    void when_aSourceHasNoScheme_then_allOfItIsRedacted(String source) {
+        String sql = "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON '%s'";
+
+        assertThat(UriLiterals.replace(sql.formatted(source), found -> "unused").sql())
+                .isEqualTo(sql.formatted("(redacted)"));
+    }
 }
