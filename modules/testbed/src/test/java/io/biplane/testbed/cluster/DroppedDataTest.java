@@ -227,7 +227,7 @@ class DroppedDataTest {
     void when_aUserIsNoAdmin_then_onlyTheirOwnJobsAreVisibleAndControllable() {
         filled("defaultdb", "t");
         filled("defaultdb", "u");
-        main("CREATE USER ada WITH PASSWORD 'secret'", "DROP TABLE t");
+        main("CREATE USER ada WITH PASSWORD 'secret'", "GRANT DROP ON u TO ada", "DROP TABLE t");
         long ofRoot = onlyJob("main");
         TestClient ada = test.client("c1");
         ada.connect("n1", "main", "ada", "secret");
