@@ -59,6 +59,7 @@
     <antlr.version>4.13.2</antlr.version>
     <picocli.version>4.7.7</picocli.version>
     <pgjdbc.version>42.7.13</pgjdbc.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.8</re2j.version>
     <stringprep.version>2.2</stringprep.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -132,6 +133,8 @@
           <exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>
+      <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>com.ongres.stringprep</groupId><artifactId>stringprep</artifactId><version>${stringprep.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>

@@ -7,6 +7,8 @@ import io.biplane.search.process.ExitCode;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,20 +89,40 @@ class UsageTest {
         assertThat(session.out()).contains("drain.yaml: ok, 2 variant(s)");
     }
 
+    /** Each is refused before a connection is made. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "drain | drain needs one node id",
+                "drain 1 2 | drain needs one node id",
+                "decommission 0 | decommission needs node ids",
+                "status 1 | status takes no node id",
+                "drain 1 --dry-run | --dry-run belongs to",
+                "drain 1 --drain-wait soon | is no duration",
+                "decommission 1 --dry-run --checks=skip | leave --checks=skip out",
+                "status | is no URL"
+            })
+    void when_nodeIsGivenWrongArguments_then_itSaysWhich(String arguments, String message) {
+        assertThat(session.run(("node " + arguments + " --url none").split(" ")))
+                .isEqualTo(2);
+        assertThat(session.err()).contains(message);
+    }
+
     @Test
     void when_aSettingChangesNothing_then_aNoteSaysSoAndTheFileIsOk(@TempDir Path folder)
             throws Exception {
         Path file = Files.writeString(folder.resolve("a.yaml"), """
                 scenario: a
                 clusters:
-                  e: { settings: { server.time_until_store_dead: 80s, server.eventlog.enabled: false } }
+                  e: { settings: { server.time_until_store_dead: 80s, server.eventlog.ttl: 24h } }
                 load: { kv: { workload: kv } }
                 """);
         assertThat(session.run("lint", file.toString())).isEqualTo(0);
         assertThat(session.err().lines())
                 .containsExactly(
-                        file + ":3:55: note: setting 'server.eventlog.enabled' is stored and shown,"
-                                + " but has no effect in the simulation; it needs the event log");
+                        file + ":3:55: note: setting 'server.eventlog.ttl' is stored and shown,"
+                                + " but has no effect in the simulation; it needs purging the event log");
         assertThat(session.out()).contains("a.yaml: ok");
     }
 

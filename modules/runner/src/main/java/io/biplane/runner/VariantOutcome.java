@@ -35,6 +35,7 @@ import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
+import io.biplane.testbed.metrics.Scrape;
 import io.biplane.testbed.observe.RunRecorder;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
@@ -122,6 +123,7 @@ final class VariantOutcome {
             List<Tick> ticks,
             List<Lane> lanes,
             MessageLog messages,
+            List<Scrape> scrapes,
             Optional<Explainer> explainer,
             Rehearsal.Results streams) {
         StreamMeasures streamMeasures() {
@@ -224,7 +226,7 @@ final class VariantOutcome {
                 findings,
                 course(seen, findings),
                 seen.explainer()
-                        .map(explainer -> details(seen.messages(), explainer, phases))
+                        .map(explainer -> details(seen, explainer, phases))
                         .orElse(Details.NONE));
     }
 
@@ -258,13 +260,14 @@ final class VariantOutcome {
         return fired;
     }
 
-    private Details details(MessageLog messages, Explainer explainer, List<Phase> phases) {
+    private Details details(Seen seen, Explainer explainer, List<Phase> phases) {
         List<RawSample> samples = rawSamples();
         return new Details(
                 samples,
                 loads.history().events(),
-                messages,
-                explainer.explain(phases, Phases.caught(faults, endNanos), samples));
+                seen.messages(),
+                explainer.explain(phases, Phases.caught(faults, endNanos), samples),
+                seen.scrapes());
     }
 
     /** In a strict run a step that did not happen as written is a broken check. */

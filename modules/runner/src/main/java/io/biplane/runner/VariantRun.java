@@ -85,6 +85,7 @@ final class VariantRun implements AutoCloseable {
     private final RunRecorder recorder;
     private final MessageRecorder messages;
     private final RunFacts facts;
+    private final Scraper scraper;
     private final Voters voters = new Voters();
     private final Losses losses = new Losses();
     private final PathRecorder paths;
@@ -111,6 +112,8 @@ final class VariantRun implements AutoCloseable {
                 new PathListener(paths, observer),
                 made -> decisions.ifPresent(reading -> reading.listenTo(made)));
         this.loads = world.loads();
+        this.scraper = new Scraper(recording.isKept() ? world.clusters().all() : List.of());
+        recording.watch(world.clusters().all());
         this.stop = new Stop(scenario.variant(), simulation());
         this.facts = new RunFacts(world.addresses());
         this.recorder = new RunRecorder(
@@ -238,6 +241,7 @@ final class VariantRun implements AutoCloseable {
         Driven driven = new Driven(zero, timeline, targets, executor);
         stop.attempt(() -> driver.drive(driven));
         long ended = driven.end();
+        scraper.scrape(ended);
         recorder.endAt(simulation().nowNanos());
         List<FaultWindow> faults = timeline.windows();
         boolean interrupted = driven.isCutShort;
@@ -269,6 +273,7 @@ final class VariantRun implements AutoCloseable {
                 ticks,
                 lanes,
                 kept,
+                scraper.scrapes(),
                 explainer,
                 world.streams().results(ended));
         return stop.crash()
@@ -362,6 +367,7 @@ final class VariantRun implements AutoCloseable {
                     .map(inspection -> new TraceReading(inspection, simulation(), zero));
             recorder.lookAtMachines(0, machines, Availability.shown(clusters()));
             messages.reached(0);
+            scraper.reached(0);
             observer.progress(scenario, 0);
         }
 
@@ -457,6 +463,7 @@ final class VariantRun implements AutoCloseable {
         /** @param goesOn whether it is sure that more follows */
         private void reached(boolean goesOn) {
             messages.reached(at);
+            scraper.reached(at);
             if (hasLanes) {
                 recorder.lookAtLeases(at, world.clusters()::serves);
             }

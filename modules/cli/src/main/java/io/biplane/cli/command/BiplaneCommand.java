@@ -1,6 +1,7 @@
 package io.biplane.cli.command;
 
 import io.biplane.checker.history.Visible;
+import io.biplane.cli.node.NodeCommand;
 import io.biplane.cli.swarm.SwarmCommand;
 import io.biplane.cli.swarm.WorkerCommand;
 import io.biplane.cli.workload.WorkloadCommand;
@@ -154,6 +155,7 @@ public final class BiplaneCommand implements Runnable {
         commands.put("demo", new Entry(DemoCommand.class, DemoCommand::new));
         commands.put("lint", new Entry(LintCommand.class, LintCommand::new));
         commands.put("workload", new Entry(WorkloadCommand.class, WorkloadCommand::new));
+        commands.put("node", new Entry(NodeCommand.class, NodeCommand::new));
         commands.put("replay", new Entry(ReplayCommand.class, ReplayCommand::new));
         commands.put("swarm", new Entry(SwarmCommand.class, SwarmCommand::new));
         commands.put("worker", new Entry(WorkerCommand.class, WorkerCommand::new));

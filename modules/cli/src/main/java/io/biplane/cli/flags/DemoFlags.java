@@ -151,6 +151,12 @@ public final class DemoFlags {
     private Optional<Path> externalIo = Optional.empty();
 
     @Option(
+            names = "--log-dir",
+            paramLabel = "DIR",
+            description = "Append the log of each node to a file in this folder.")
+    private Optional<Path> logs = Optional.empty();
+
+    @Option(
             names = {"-e", "--execute"},
             paramLabel = "LINE",
             description = "Execute a statement or a prompt command, then exit. Repeatable.")
@@ -255,7 +261,7 @@ public final class DemoFlags {
     private Files files(CliEnvironment environment) {
         Optional<Path> kept = certificates.or(
                 () -> environment.variable("HOME").map(home -> Path.of(home, ".biplane", "certs")));
-        return new Files(urlFile, kept, sockets, externalIo);
+        return new Files(urlFile, kept, sockets, externalIo, logs);
     }
 
     private static long seed(String text) {

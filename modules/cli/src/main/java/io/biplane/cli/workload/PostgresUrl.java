@@ -3,7 +3,11 @@ package io.biplane.cli.workload;
 import io.biplane.search.process.CommandFailure;
 
 import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
+import java.io.EOFException;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -20,12 +24,13 @@ import java.util.TreeMap;
  * @param password empty for none
  * @param settings the database, and the parameters after {@code ?}
  */
-record PostgresUrl(
+public record PostgresUrl(
         String host, int port, String user, String password, Map<String, String> settings) {
     private static final int PORT_DEFAULT = 5432;
+    private static final String UNABLE_TO_CONNECT = "08001";
     private static final int PORT_MAX = 65_535;
 
-    static PostgresUrl parse(String text) {
+    public static PostgresUrl parse(String text) {
         try {
             URI uri = new URI(text);
             if (uri.getHost() == null
@@ -59,7 +64,7 @@ record PostgresUrl(
     /**
      * Connects and logs in. A parameter that is not about the connection sets a session variable.
      */
-    Connection connect() throws SQLException {
+    public Connection connect() throws SQLException {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setServerNames(new String[] {host});
         source.setPortNumbers(new int[] {port});
@@ -82,6 +87,26 @@ record PostgresUrl(
         }
         source.setOptions(options.toString());
         return source.getConnection(user, password);
+    }
+
+    /** What went wrong with a connection to this server, for the user. */
+    public String describe(SQLException failure) {
+        ServerErrorMessage refusal =
+                failure instanceof PSQLException error ? error.getServerErrorMessage() : null;
+        if (refusal != null) {
+            return "the server refuses: " + refusal.getSQLState() + ": " + refusal.getMessage()
+                    + (refusal.getHint() == null ? "" : ". " + refusal.getHint());
+        }
+        String address = host + ":" + port;
+        Throwable cause = failure.getCause();
+        if (cause instanceof EOFException) {
+            return "the server has closed the connection";
+        }
+        if (cause instanceof IOException && UNABLE_TO_CONNECT.equals(failure.getSQLState())) {
+            return "no server at " + address + ": " + cause.getMessage()
+                    + "; start one by 'biplane demo'";
+        }
+        return "the connection to " + address + " failed: " + failure.getMessage();
     }
 
     private static String decoded(String text) {

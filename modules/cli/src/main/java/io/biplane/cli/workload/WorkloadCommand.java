@@ -4,17 +4,12 @@ import io.biplane.cli.flags.HelpFlag;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 
-import org.postgresql.util.PSQLException;
-import org.postgresql.util.ServerErrorMessage;
-
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import java.io.EOFException;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
@@ -27,7 +22,6 @@ import java.util.concurrent.Callable;
 public final class WorkloadCommand implements Callable<Integer> {
     private static final int SCALE_MAX = 10_000;
     private static final String DUPLICATE_TABLE = "42P07";
-    private static final String UNABLE_TO_CONNECT = "08001";
 
     private final CliEnvironment environment;
 
@@ -89,29 +83,10 @@ public final class WorkloadCommand implements Callable<Integer> {
             tables.create(connection, line -> environment.err().print(line + "\n"));
             return CommandLine.ExitCode.OK;
         } catch (SQLException failure) {
-            throw CommandFailure.usage(message(failure, server));
-        }
-    }
-
-    private static String message(SQLException failure, PostgresUrl server) {
-        ServerErrorMessage refusal =
-                failure instanceof PSQLException error ? error.getServerErrorMessage() : null;
-        if (refusal != null) {
-            return "the server refuses: " + refusal.getSQLState() + ": " + refusal.getMessage()
-                    + (refusal.getHint() == null ? "" : ". " + refusal.getHint())
-                    + (DUPLICATE_TABLE.equals(refusal.getSQLState())
+            throw CommandFailure.usage(server.describe(failure)
+                    + (DUPLICATE_TABLE.equals(failure.getSQLState())
                             ? "; --drop replaces the tables"
-                            : "");
+                            : ""));
         }
-        String address = server.host() + ":" + server.port();
-        Throwable cause = failure.getCause();
-        if (cause instanceof EOFException) {
-            return "the server has closed the connection";
-        }
-        if (cause instanceof IOException && UNABLE_TO_CONNECT.equals(failure.getSQLState())) {
-            return "no server at " + address + ": " + cause.getMessage()
-                    + "; start one by 'biplane demo'";
-        }
-        return "the connection to " + address + " failed: " + failure.getMessage();
     }
 }

@@ -145,8 +145,14 @@ class DemoWalkTest {
                 } else if (psql.find()) {
                     demo.psql(
                             expanded(psql.group(1), variables), expanded(psql.group(2), variables));
+                } else if (step.command().startsWith("$ curl -s ")) {
+                    demo.curl(step.command().split("\"", -1)[1]);
+                } else if (step.command().startsWith("$ grep ")) {
+                    String[] words = step.command().split(" ", -1);
+                    demo.grep(words[2], words[3]);
                 } else {
-                    demo.run(step.command().substring("$ ./biplane ".length()).split(" "));
+                    String line = step.command().substring("$ ./biplane ".length());
+                    demo.run(expanded(line, variables).replace("\"", "").split(" "));
                 }
                 for (String line : step.expected()) {
                     demo.await(pattern(line), step.command());

@@ -10,12 +10,14 @@ import io.biplane.search.process.Timings;
 import io.biplane.testkit.WireClient;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +72,12 @@ final class LiveCommand implements AutoCloseable {
             notifyAll();
         }
 
+        synchronized String httpPort() {
+            Matcher address = Pattern.compile("http://127.0.0.1:(\\d+)").matcher(text);
+            assertThat(address.find(text.lastIndexOf("# Welcome"))).isTrue();
+            return address.group(1);
+        }
+
         synchronized MatchResult await(Pattern expected, String command)
                 throws InterruptedException {
             long end = System.nanoTime() + PATIENCE_NANOS;
@@ -99,6 +107,7 @@ final class LiveCommand implements AutoCloseable {
         all.replaceAll(word -> word.endsWith(".session") || word.startsWith("./")
                 ? folder.resolve(word).toString()
                 : word);
+        all.replaceAll(word -> word.startsWith("postgresql://") ? atRealPort(word) : word);
         boolean isDemo = all.get(0).equals("demo");
         Path url = folder.resolve("url");
         if (isDemo) {
@@ -132,6 +141,29 @@ final class LiveCommand implements AutoCloseable {
             }
         } else {
             command.join();
+        }
+    }
+
+    private String atRealPort(String url) {
+        return Pattern.compile(":(\\d+)/")
+                .matcher(url)
+                .replaceFirst(port ->
+                        ":" + (Integer.parseInt(port.group(1)) - DOCUMENTED + firstPort) + "/");
+    }
+
+    /** Prints a page of the first node, at the HTTP port that the latest banner names. */
+    void curl(String url) throws IOException {
+        URI real = URI.create(url.replace(":8080/", ":" + printed.httpPort() + "/"));
+        try (InputStream page = real.toURL().openStream()) {
+            page.transferTo(printed);
+        }
+    }
+
+    void grep(String word, String file) throws IOException {
+        for (String line : Files.readAllLines(folder.resolve(file))) {
+            if (line.contains(word)) {
+                printed.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            }
         }
     }
 

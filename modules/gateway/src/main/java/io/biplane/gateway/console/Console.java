@@ -39,7 +39,7 @@ public final class Console {
         add(new TimeCommand(run, tempo));
         add(new FaultCommand(run, steps));
         add(new VirtualClusterCommand(statement));
-        add(new DemoCommands(run, steps, statement));
+        add(new DemoCommands(run, steps, statement, new NodeOperations(simulation, this::news)));
         simulation.inbox().onInput(CHANNEL, line -> perform((String) line));
     }
 

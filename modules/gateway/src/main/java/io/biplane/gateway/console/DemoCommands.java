@@ -3,13 +3,13 @@ package io.biplane.gateway.console;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.runner.LiveRun;
+import io.biplane.runner.admin.ResultTable;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class DemoCommands implements ConsoleCommand {
     static final String HELP =
             "\\demo ls | ranges [CLUSTER] | add [CLUSTER] | drain N | shutdown N | restart N |"
-                    + " decommission N    nodes; N may be CLUSTER.N";
+                    + " decommission N | recommission N    nodes; N may be CLUSTER.N";
 
     private static final Pattern NODE =
             Pattern.compile("([a-z]+)\\s+(?:([^\\s.]+)\\.)?n?(\\d{1,3})");
@@ -30,19 +30,10 @@ final class DemoCommands implements ConsoleCommand {
     /** Steps that are typed at one instant begin a microsecond apart. Our choice. */
     private static final long BEGINNING_NANOS = 1_000_000L;
 
-    /** The scenario language's verb for each word. */
-    private static final Map<String, String> VERBS = new LinkedHashMap<>();
-
-    static {
-        VERBS.put("drain", "drain");
-        VERBS.put("shutdown", "stop");
-        VERBS.put("restart", "restart");
-        VERBS.put("decommission", "decommission");
-    }
-
     private final LiveRun run;
     private final Statement statement;
     private final StepReader steps;
+    private final NodeOperations operations;
 
     /** As the cluster begins; a machine that a founder has left later cannot join. */
     private final List<SimNode> spares;
@@ -50,7 +41,8 @@ final class DemoCommands implements ConsoleCommand {
     /** By machine, when a step was typed that may not have begun, as time is paused. */
     private final Map<String, Long> addedAtNanos = new TreeMap<>();
 
-    DemoCommands(LiveRun run, StepReader steps, Statement statement) {
+    DemoCommands(LiveRun run, StepReader steps, Statement statement, NodeOperations operations) {
+        this.operations = operations;
         this.run = run;
         this.statement = statement;
         this.steps = steps;
@@ -78,16 +70,27 @@ final class DemoCommands implements ConsoleCommand {
             statement
                     .cluster(ofCluster.group(2), answer)
                     .ifPresent(cluster -> add(cluster, answer));
-        } else if (node.matches() && VERBS.containsKey(node.group(1))) {
+        } else if (node.matches()) {
             statement
                     .cluster(node.group(2), answer)
-                    .ifPresent(cluster -> FaultCommand.begin(
-                            run,
-                            steps,
-                            VERBS.get(node.group(1)) + " " + cluster.fullName("n" + node.group(3)),
-                            answer));
+                    .ifPresent(cluster -> operate(
+                            node.group(1), cluster, cluster.fullName("n" + node.group(3)), answer));
         } else {
             answer.error(HELP);
+        }
+    }
+
+    private void operate(String word, SimCluster cluster, String host, Answer answer) {
+        switch (word) {
+            case "drain", "shutdown" -> {
+                operations.followDrain(host);
+                FaultCommand.begin(
+                        run, steps, (word.equals("drain") ? "drain " : "stop ") + host, answer);
+            }
+            case "restart" -> FaultCommand.begin(run, steps, "restart " + host, answer);
+            case "decommission" -> operations.decommission(cluster, host, answer);
+            case "recommission" -> operations.recommission(cluster, host, answer);
+            default -> answer.error(HELP);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.gateway.console;
 
 import io.biplane.gateway.console.ConsoleCommand.Answer;
+import io.biplane.runner.admin.ResultTable;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;

@@ -65,7 +65,10 @@ public final class DemoEngine implements LiveEngine {
                 request.cluster().seed(),
                 scenario.home(),
                 Accounts.of(request.access().password(), scenario),
-                request.access().files().externalIo().map(DemoEngine::externalIoDir));
+                request.access()
+                        .files()
+                        .externalIo()
+                        .map(io -> folder("--external-io-dir", io).toString()));
         try (OwnFolder own = new OwnFolder()) {
             Path recording = request.recording().orElse(own.path().resolve("session"));
             Optional<Path> certificate = request.access()
@@ -90,13 +93,12 @@ public final class DemoEngine implements LiveEngine {
     }
 
     /** Creates the folder if it is missing. It may be read-only, which is enough to restore. */
-    private static String externalIoDir(Path folder) {
+    private static Path folder(String flag, Path folder) {
         try {
             return (Files.isDirectory(folder) ? folder : Files.createDirectories(folder))
-                    .toRealPath()
-                    .toString();
+                    .toRealPath();
         } catch (IOException failure) {
-            throw new CannotServe("--external-io-dir: " + folder
+            throw new CannotServe(flag + ": " + folder
                     + " is not a folder and cannot be created; name another folder");
         }
     }
@@ -198,8 +200,12 @@ public final class DemoEngine implements LiveEngine {
             throws IOException {
         Prompt prompt = new Prompt(terminal);
         boolean hasSucceeded = true;
-        try (LiveSession session =
-                new LiveSession(served.plan(), served.endpoints(), served.recording(), prompt)) {
+        try (LiveSession session = new LiveSession(
+                served.plan(),
+                served.endpoints(),
+                served.recording(),
+                request.access().files().logs().map(logs -> folder("--log-dir", logs)),
+                prompt)) {
             Banner banner = new Banner(
                     request, served.scenario(), served.endpoints(), served.certificate());
             if (request.access().files().url().isPresent()) {

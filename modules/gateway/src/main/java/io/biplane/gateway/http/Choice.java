@@ -56,6 +56,17 @@ sealed interface Choice {
                 .flatMap(name -> refusal(request, name));
     }
 
+    /**
+     * Whose metrics a request gets. Only a name that no virtual cluster has falls back, so that the
+     * scrape of one whose service has stopped gets nobody else's series.
+     */
+    static String ofMetrics(Request request, ClusterStatus status) {
+        return Stream.concat(wanted(request).stream(), Stream.of(status.defaultTarget()))
+                .filter(status.names()::contains)
+                .findFirst()
+                .orElse(ClusterStatus.SYSTEM);
+    }
+
     private static Optional<String> wanted(Request request) {
         return Stream.of(
                         request.parameter("cluster"),

@@ -51,8 +51,6 @@ record ClusterStatus(
      * A virtual cluster.
      *
      * @param sessions open ones by node; nodes on which it has no SQL server are left out
-     * @param connects sessions that were ever opened with those SQL servers, likewise
-     * @param statements what those SQL servers have run, likewise
      * @param crossings requests of those SQL servers for the key-value layer
      * @param users by name, as last read
      * @param authenticationRules the host-based configurations that its SQL servers know; they
@@ -62,8 +60,6 @@ record ClusterStatus(
             long id,
             String name,
             Map<String, Integer> sessions,
-            Map<String, Integer> connects,
-            Map<String, StatementMeter.Reading> statements,
             Crossings crossings,
             Map<String, UserRecord> users,
             List<String> authenticationRules) {
@@ -105,8 +101,6 @@ record ClusterStatus(
      * @param start its first key, printed
      * @param virtualCluster whose data it holds; empty for what belongs to the nodes themselves
      * @param replicas nodes that have one
-     * @param voters of those, the ones that vote; one whose machine runs another node has a name
-     *     that no node has
      */
     record Range(
             String id,
@@ -114,11 +108,9 @@ record ClusterStatus(
             Optional<String> virtualCluster,
             Optional<String> leaseholder,
             Optional<String> leader,
-            List<String> replicas,
-            List<String> voters) {
+            List<String> replicas) {
         Range {
             replicas = List.copyOf(replicas);
-            voters = List.copyOf(voters);
         }
     }
 
@@ -162,31 +154,6 @@ record ClusterStatus(
                         .filter(range ->
                                 isSystem || range.virtualCluster().equals(Optional.of(name)))
                         .toList());
-    }
-
-    /** How many of the range's voters are on live nodes. */
-    int liveVoters(Range range) {
-        return (int) range.voters().stream().filter(this::isLive).count();
-    }
-
-    /**
-     * Whether the node counts the range: each is counted once, also when no node is live. Source:
-     * CockroachDB's metrics.
-     */
-    boolean counts(String node, Range range) {
-        Optional<String> first = range.voters().stream()
-                .filter(this::isLive)
-                .findFirst()
-                .or(() -> range.voters().stream().filter(this::isRunning).findFirst());
-        return range.leaseholder().filter(this::isLive).or(() -> first).equals(Optional.of(node));
-    }
-
-    private boolean isRunning(String name) {
-        return node(name).filter(node -> node.status().isRunning()).isPresent();
-    }
-
-    private boolean isLive(String name) {
-        return node(name).filter(node -> node.status().isLive()).isPresent();
     }
 
     /** The node of that name. */

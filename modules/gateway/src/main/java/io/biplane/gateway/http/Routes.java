@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 
 import io.biplane.gateway.http.EventFeed.Event;
+import io.biplane.testbed.metrics.Exposition;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +22,8 @@ import java.util.regex.Pattern;
  * <pre>
  *   /health                200; with ?ready=1 503 while the node takes no clients; with
  *                          ?cluster=…&amp;nofallback=true 503 while it has no server of that one
- *   /_status/vars          metrics as text
+ *   /_status/vars          metrics of the virtual cluster in ?cluster=…, or of the default one
+ *   /metrics               the same, with static labels
  *   /login                 a form; POST username and password: lets in, and leads to the console
  *   /demologin             ?username=…&amp;password=…: the same by an address
  *   /logout                the login is over
@@ -31,8 +33,8 @@ import java.util.regex.Pattern;
  *   /api/v1/console        POST: a line for the prompt; its answer is an event
  * </pre>
  *
- * <p>The first two need no login, as in the modelled system. The console and what it reads show one
- * virtual cluster ({@link Choice}) or, with {@code ?view=overview}, everything.
+ * <p>The first three need no login, as in the modelled system. The console and what it reads show
+ * one virtual cluster ({@link Choice}) or, with {@code ?view=overview}, everything.
  */
 final class Routes implements HttpHandler {
     /** Between two signs of life to a page that follows events. */
@@ -115,10 +117,9 @@ final class Routes implements HttpHandler {
         if (path.equals("/health")) {
             health(request, reply);
         } else if (path.equals("/_status/vars")) {
-            ClusterStatus status = source.status();
-            String metrics =
-                    status.node(node).map(own -> Metrics.of(status, own)).orElse("");
-            reply.send(200, "text/plain; version=0.0.4", metrics);
+            metrics(request, reply, Exposition.VARS);
+        } else if (path.equals("/metrics")) {
+            metrics(request, reply, Exposition.STATIC_LABELS);
         } else if (path.equals("/demologin")) {
             logIn(request, reply);
         } else if (path.equals("/logout")) {
@@ -131,6 +132,22 @@ final class Routes implements HttpHandler {
         } else {
             guarded(request, reply);
         }
+    }
+
+    private void metrics(Request request, Reply reply, Exposition exposition) throws IOException {
+        ClusterStatus status = source.status();
+        Optional<Choice.Refused> unserved = Choice.ofHealth(request, node, status);
+        if (unserved.isPresent()) {
+            reply.text(unserved.get().code(), unserved.get().reason());
+            return;
+        }
+        String target = Choice.ofMetrics(request, status);
+        reply.send(
+                200,
+                Exposition.CONTENT_TYPE,
+                source.metrics(node)
+                        .map(all -> exposition.text(all.seenBy(target)))
+                        .orElse(""));
     }
 
     private void health(Request request, Reply reply) throws IOException {

@@ -5,7 +5,6 @@ import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
@@ -13,11 +12,9 @@ import io.biplane.kvserver.change.WallReached;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.change.SqlServerChange;
-import io.biplane.sqlserver.change.StatementEnded;
 import io.biplane.sqlserver.change.UsersRead;
 import io.biplane.sqlserver.control.AuthenticationRules;
 import io.biplane.sqlserver.record.UserRecord;
-import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 
@@ -40,9 +37,6 @@ final class StatusWatch {
     private final TreeMap<String, TreeMap<String, Integer>> sessions = new TreeMap<>();
     /** Sessions that were ever opened, likewise. */
     private final TreeMap<String, TreeMap<String, Integer>> connects = new TreeMap<>();
-    /** What was run, likewise. */
-    private final TreeMap<String, TreeMap<String, StatementMeter>> meters = new TreeMap<>();
-
     /** What its SQL servers asked of the key-value layer, by virtual cluster. */
     private final TreeMap<TenantId, ClusterStatus.Crossings> crossings = new TreeMap<>();
     /** Who may log in, by virtual cluster. */
@@ -74,8 +68,6 @@ final class StatusWatch {
     void onEvent(TraceEvent event) {
         if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
             sessions.values().forEach(byHost -> byHost.remove(fault.host()));
-            connects.values().forEach(byHost -> byHost.remove(fault.host()));
-            meters.values().forEach(byHost -> byHost.remove(fault.host()));
         } else if (event instanceof TraceEvent.StateChanged changed
                 && changed.change() instanceof SqlServerChange change) {
             onChange(changed.host(), change);
@@ -84,11 +76,7 @@ final class StatusWatch {
 
     /** Takes what a node has counted. */
     void onMeasurement(String host, Measurement measurement) {
-        if (measurement instanceof StatementEnded ended) {
-            meters.computeIfAbsent(ended.virtualCluster(), name -> new TreeMap<>())
-                    .computeIfAbsent(host, name -> new StatementMeter())
-                    .add(ended);
-        } else if (measurement instanceof WallReached reached) {
+        if (measurement instanceof WallReached reached) {
             crossings.compute(
                     reached.tenant(),
                     (tenant, count) -> (count == null ? ClusterStatus.Crossings.NONE : count)
@@ -116,8 +104,6 @@ final class StatusWatch {
             of(crashed.name()).remove(host);
         } else if (change instanceof SqlServerChange.SessionOpened opened) {
             of(opened.virtualCluster()).computeIfPresent(host, (own, open) -> open + 1);
-            connects.computeIfAbsent(opened.virtualCluster(), name -> new TreeMap<>())
-                    .merge(host, 1, Integer::sum);
         } else if (change instanceof SqlServerChange.SessionClosed closed) {
             of(closed.virtualCluster()).computeIfPresent(host, (own, open) -> open - 1);
         } else if (change instanceof SqlServerChange.SettingChanged setting
@@ -128,12 +114,9 @@ final class StatusWatch {
 
     /** A name that another virtual cluster had before must not let that one's users in. */
     private void forgetFormer(TenantId tenant, String name) {
-        if (names.entrySet()
+        names.entrySet()
                 .removeIf(entry ->
-                        entry.getValue().equals(name) && !entry.getKey().equals(tenant))) {
-            connects.remove(name);
-            meters.remove(name);
-        }
+                        entry.getValue().equals(name) && !entry.getKey().equals(tenant));
     }
 
     private TreeMap<String, Integer> of(String virtualCluster) {
@@ -164,8 +147,6 @@ final class StatusWatch {
                     entry.getKey().value(),
                     name,
                     new TreeMap<>(of(name)),
-                    new TreeMap<>(connects.getOrDefault(name, new TreeMap<>())),
-                    readings(name),
                     crossings.getOrDefault(entry.getKey(), ClusterStatus.Crossings.NONE),
                     users.getOrDefault(entry.getKey(), Directory.NONE).users(),
                     authenticationRules(entry.getKey(), name)));
@@ -183,13 +164,6 @@ final class StatusWatch {
                 .toList();
     }
 
-    private TreeMap<String, StatementMeter.Reading> readings(String virtualCluster) {
-        TreeMap<String, StatementMeter.Reading> readings = new TreeMap<>();
-        meters.getOrDefault(virtualCluster, new TreeMap<>())
-                .forEach((host, meter) -> readings.put(host, meter.reading()));
-        return readings;
-    }
-
     private ClusterStatus.Range range(RangeDescriptor range) {
         return new ClusterStatus.Range(
                 range.id().toString(),
@@ -197,14 +171,7 @@ final class StatusWatch {
                 owner(range),
                 cluster.leaseholder(range.id()).map(cluster::nameOf),
                 cluster.leader(range.id()).map(cluster::nameOf),
-                range.replicas().stream().map(replica -> name(replica.node())).toList(),
-                range.replicas().stream()
-                        .filter(ReplicaDescriptor::isVoter)
-                        .map(ReplicaDescriptor::node)
-                        .map(node -> cluster.nodeOf(node).isPresent()
-                                ? name(node)
-                                : Availability.formerName(node.toString()))
-                        .toList());
+                range.replicas().stream().map(replica -> name(replica.node())).toList());
     }
 
     private String name(NodeId node) {

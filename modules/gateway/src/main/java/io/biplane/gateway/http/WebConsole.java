@@ -3,6 +3,8 @@ package io.biplane.gateway.http;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.metrics.MetricRegistry;
+import io.biplane.testbed.metrics.NodeMetrics;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,6 +45,7 @@ public final class WebConsole implements AutoCloseable {
     private final Source source;
     private final Map<String, WebPort> ports = new TreeMap<>();
     private Optional<StatusWatch> watched = Optional.empty();
+    private Optional<MetricRegistry> registry = Optional.empty();
     /** Empty while the cluster is set up: of that pages see no events. */
     private Optional<Session> session = Optional.empty();
 
@@ -61,6 +64,7 @@ public final class WebConsole implements AutoCloseable {
         private final EventFeed feed = new EventFeed();
         private final ToLongFunction<String> typist;
         private volatile ClusterStatus status = ClusterStatus.NONE;
+        private volatile Map<String, NodeMetrics> metrics = new TreeMap<>();
 
         private Source(Logins logins, String cookie, ToLongFunction<String> typist) {
             this.logins = logins;
@@ -83,6 +87,11 @@ public final class WebConsole implements AutoCloseable {
 
         ClusterStatus status() {
             return status;
+        }
+
+        /** Empty while the node does not run, or has no id. */
+        Optional<NodeMetrics> metrics(String node) {
+            return Optional.ofNullable(metrics.get(node));
         }
 
         /** Types a line at the session's console; gives its number. */
@@ -141,11 +150,13 @@ public final class WebConsole implements AutoCloseable {
             }
         });
         watched = Optional.of(watch);
+        registry = Optional.of(MetricRegistry.watch(cluster));
     }
 
     /** Has pages see how the cluster is now; the first time the session begins. */
     public void look(long zeroNanos, boolean isPaused) {
         session = Optional.of(new Session(zeroNanos));
+        registry.ifPresent(all -> source.metrics = all.read());
         watched.ifPresent(watch -> source.status = watch.status(zeroNanos, isPaused));
     }
 

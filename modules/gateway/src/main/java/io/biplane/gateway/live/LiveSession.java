@@ -51,6 +51,7 @@ public final class LiveSession implements AutoCloseable {
     private final PacerTempo tempo;
     private final SocketServer sockets;
     private final Recorder recorder;
+    private final Optional<SessionLogs> logs;
     private final Thread thread;
 
     /** Carries out the pending requests for the real external I/O folder. */
@@ -85,7 +86,7 @@ public final class LiveSession implements AutoCloseable {
 
     /** A session with one cluster. */
     public LiveSession(SessionPlan plan, Endpoints endpoints, Path recording, Listener listener) {
-        this(plan, List.of(endpoints), recording, listener);
+        this(plan, List.of(endpoints), recording, Optional.empty(), listener);
     }
 
     /**
@@ -93,11 +94,17 @@ public final class LiveSession implements AutoCloseable {
      *
      * @param endpoints of each cluster; all have the same encryption, and all or none have HTTP
      * @param recording where the session is kept
+     * @param logFolder takes a log of each node
      */
     public LiveSession(
-            SessionPlan plan, List<Endpoints> endpoints, Path recording, Listener listener) {
+            SessionPlan plan,
+            List<Endpoints> endpoints,
+            Path recording,
+            Optional<Path> logFolder,
+            Listener listener) {
         this.endpoints = List.copyOf(endpoints);
         this.listener = listener;
+        this.logs = logFolder.map(folder -> new SessionLogs(folder, listener::trouble));
         for (Endpoints cluster : endpoints) {
             // A browser sends a cookie to all ports of a host.
             String cookie = web.isEmpty() ? "session" : "standby_session";
@@ -147,6 +154,7 @@ public final class LiveSession implements AutoCloseable {
         for (int i = 0; i < web.size(); i++) {
             web.get(i).watch(clusters.get(i), homes.get(clusters.get(i)));
         }
+        logs.ifPresent(files -> files.watch(clusters));
         return new PacerTempo(
                 simulation, clock, () -> exchanges.isAnyDue(simulation.nowNanos()), () -> {
                     serveFiles.ifPresent(Runnable::run);
@@ -227,12 +235,14 @@ public final class LiveSession implements AutoCloseable {
     private void lookIfDue() {
         if (clock.nanoTime() >= due.lookAtNanos) {
             due.lookAtNanos = clock.nanoTime() + LOOK_NANOS;
+            logs.ifPresent(SessionLogs::flush);
             web.forEach(console -> console.look(world.zeroNanos(), tempo.isPaused()));
         }
     }
 
     private void run() {
         try {
+            logs.ifPresent(files -> files.begin(world.zeroNanos()));
             tempo.pacer().runUntil(Long.MAX_VALUE);
         } catch (RuntimeException | Error failure) {
             listener.failed(failure);
@@ -274,6 +284,7 @@ public final class LiveSession implements AutoCloseable {
         sockets.close();
         recorder.mark(Mark.of(world.simulation()));
         recorder.close();
+        logs.ifPresent(SessionLogs::close);
         world.close();
         web.forEach(WebConsole::close);
     }

@@ -14,6 +14,7 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.sqlserver.control.EventLog;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
@@ -69,6 +70,7 @@ final class SessionWorld implements AutoCloseable {
                 new StepReader("\\fault", plan.scenario(), scenario, run.clusters()::rangeCount),
                 tempo.apply(homes),
                 plan.home());
+        clusters.all().forEach(cluster -> cluster.preset(EventLog.ENABLED.name(), "true"));
         run.setUp();
         for (SessionPlan.Statement statement : plan.setUp()) {
             new Statements(clusters.of(statement.virtualCluster()))

@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+
 import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.runner.live.DemoRequest;
 import io.biplane.runner.live.Terminal;
+import io.biplane.sqlserver.session.SessionActor;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -51,7 +56,8 @@ class DemoEngineTest {
                                 Optional.empty(),
                                 Optional.of(folder),
                                 Optional.empty(),
-                                Optional.empty())),
+                                Optional.empty(),
+                                Optional.of(folder.resolve("logs")))),
                 List.of(lines),
                 Optional.of(folder.resolve(recording)));
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -84,6 +90,31 @@ class DemoEngineTest {
         assertThat(Files.readString(folder.resolve("session"), ISO_8859_1))
                 .contains("-e CREATE USER ada")
                 .doesNotContain("hush");
+    }
+
+    @Test
+    void when_logsAreAskedFor_then_eachLineIsTaggedOnce_andEarlierLogsAreKept() throws Exception {
+        Logger statements = (Logger) LoggerFactory.getLogger(SessionActor.class);
+        Level before = statements.getLevel();
+        statements.setLevel(Level.INFO);
+        try {
+            demo(
+                    "first",
+                    "SET CLUSTER SETTING sql.log.all_statements.enabled = true",
+                    "SELECT 'one\ntwo'");
+        } finally {
+            statements.setLevel(before);
+        }
+        demo("second", "SELECT 1");
+
+        List<String> lines = Files.readAllLines(folder.resolve("logs/n1.log"));
+        assertThat(lines)
+                .allMatch(line ->
+                        line.matches(" *[\\d.]+ [IWE] \\[(T1,system|T3,demoapp),n1] [^\\[].*"))
+                .anyMatch(line -> line.contains("[T3,demoapp,n1] query_execute")
+                        && line.contains("'one\\ntwo'"))
+                .filteredOn(line -> line.contains("node.booted"))
+                .hasSize(2);
     }
 
     @Test

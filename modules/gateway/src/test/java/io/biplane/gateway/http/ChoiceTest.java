@@ -37,8 +37,6 @@ class ChoiceTest {
                 id,
                 name,
                 isServed ? Map.of("n1", 0) : Map.of(),
-                Map.of(),
-                Map.of(),
                 ClusterStatus.Crossings.NONE,
                 byName,
                 List.of());

@@ -100,9 +100,7 @@ class WebConsoleTest {
             String cookie = login();
             awaitFirstBeats(cookie);
             checkHealth();
-            assertThat(get("/_status/vars", "").body())
-                    .contains("liveness_livenodes 3\n", "ranges_unavailable 0\n")
-                    .contains("sql_new_conns{tenant=\"demoapp\"} ");
+            checkMetrics();
             checkWrongPort(host);
             Socket lost = new Socket(host, port);
             lost.getOutputStream().write("GET".getBytes(StandardCharsets.US_ASCII));
@@ -124,9 +122,10 @@ class WebConsoleTest {
                     .isEqualTo(413);
             type("\\fault kill n2", cookie);
             assertThat(event(events(cookie), "looked on")).contains("\"kind\":\"console\"");
-            awaitMetric("sql_select_count{tenant=\"demoapp\"} 1\n");
+            awaitMetric("sql_select_count{node_id=\"1\",tenant=\"demoapp\"} 1.0\n");
             // Two statements of the set-up, four on ann, and the SELECT.
-            awaitMetric("sql_service_latency_bucket{tenant=\"demoapp\",le=\"+Inf\"} 7\n");
+            awaitMetric(
+                    "sql_service_latency_bucket{node_id=\"1\",tenant=\"demoapp\",le=\"+Inf\"} 7\n");
             assertThat(event(events(cookie), "host.kill")).contains("\"host\":\"n2\"");
             awaitRefusal(port + 1);
             // A client that does not go on holds no thread for longer than it takes to notice.
@@ -261,7 +260,8 @@ class WebConsoleTest {
     private void checkIsolated(String cookie) throws Exception {
         type("\\fault isolate: n3", cookie);
         awaitReadiness(port + 2, 503);
-        assertThat(get("/_status/vars", "").body()).contains("liveness_livenodes 2\n");
+        assertThat(get("/_status/vars?cluster=system", "").body())
+                .contains("liveness_livenodes{node_id=\"1\",tenant=\"system\"} 2.0\n");
         assertThat(get("/api/v1/cluster?cluster=system", cookie).body())
                 .contains("\"state\":\"unavailable\"");
         type("\\fault heal", cookie);
@@ -286,6 +286,26 @@ class WebConsoleTest {
         while (page.isEmpty() || page.contains("\"time\":0.")) {
             page = get("/api/v1/cluster", cookie).body();
         }
+    }
+
+    private void checkMetrics() throws Exception {
+        for (String path : List.of(
+                "/_status/vars",
+                "/_status/vars?cluster=demoapp",
+                "/metrics",
+                "/metrics?cluster=none")) {
+            assertThat(get(path, "").body().lines().filter(line -> !line.startsWith("#")))
+                    .as(path)
+                    .isNotEmpty()
+                    .allMatch(line ->
+                            line.contains("node_id=\"1\"") && line.contains("tenant=\"demoapp\""));
+        }
+        assertThat(get("/_status/vars?cluster=system", "").body())
+                .contains("liveness_livenodes{node_id=\"1\",tenant=\"system\"} 3.0\n")
+                .contains("sql_conns{node_id=\"1\",tenant=\"system\"} ")
+                .contains("sql_conns{node_id=\"1\",tenant=\"demoapp\"} ");
+        assertThat(get("/metrics?cluster=none&nofallback=true", "").statusCode())
+                .isEqualTo(503);
     }
 
     private void awaitMetric(String line) throws Exception {

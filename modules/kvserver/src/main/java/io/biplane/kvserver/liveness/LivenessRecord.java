@@ -68,6 +68,11 @@ public record LivenessRecord(
         return new LivenessRecord(node, epoch, expiration, draining, next, format);
     }
 
+    /** Active again. It expires a nanosecond later, so that it {@link #supersedes} this one. */
+    LivenessRecord recommissioned() {
+        return withMembership(Membership.ACTIVE).withExpiration(expiration.plusNanos(1));
+    }
+
     /** The same, to be written in another form. */
     LivenessRecord in(int next) {
         return next == format

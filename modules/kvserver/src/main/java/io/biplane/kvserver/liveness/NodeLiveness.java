@@ -358,8 +358,11 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
             send(
                     new KvRequest.PutIfAbsent(Keyspace.liveness(node), first.bytes()),
                     new Change(first, replyTo, false));
+        } else if (known.membership() == Membership.DECOMMISSIONING
+                && membership == Membership.ACTIVE) {
+            change(known, known.recommissioned(), replyTo, false);
         } else if (known.membership().compareTo(membership) >= 0) {
-            replyTo.forEach(each -> each.tell(new Stored(known))); // there is no way back
+            replyTo.forEach(each -> each.tell(new Stored(known))); // there already, or gone
         } else {
             change(known, known.withMembership(membership), replyTo, false);
         }

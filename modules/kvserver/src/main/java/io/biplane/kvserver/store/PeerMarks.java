@@ -41,6 +41,9 @@ final class PeerMarks {
     boolean isLeavingNews(LivenessView view) {
         boolean isNews = false;
         for (LivenessRecord record : view.records().values()) {
+            if (record.membership() == Membership.ACTIVE) {
+                leaving.remove(record.node());
+            }
             isNews |=
                     record.membership() == Membership.DECOMMISSIONING && leaving.add(record.node());
         }

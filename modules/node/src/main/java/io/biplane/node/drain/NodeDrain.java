@@ -69,6 +69,11 @@ public record NodeDrain(Step step, long remaining) {
         return left > 0 ? new NodeDrain(step, left) : new NodeDrain(Step.DONE, 0);
     }
 
+    /** The line that an operator sees. Source: docs/reference/operations.md §2. */
+    public static String progressLine(long remaining, boolean isComplete) {
+        return "node is draining... remaining: " + remaining + (isComplete ? " (complete)" : "");
+    }
+
     public boolean isDone() {
         return step == Step.DONE;
     }

@@ -227,9 +227,10 @@ final class Drainer {
 
     private void report(NodeDrain at) {
         parts.services().emit(new NodeChange.DrainRemaining(parts.node(), at.remaining()));
-        String line = "node is draining... remaining: " + at.remaining()
-                + (at.isDone() ? " (complete)" : "");
-        askers.forEach(asker -> asker.listener().onProgress(line));
+        for (Asker asker : askers) {
+            asker.listener().onProgress(NodeDrain.progressLine(at.remaining(), at.isDone()));
+            asker.listener().onRemaining(at.remaining());
+        }
     }
 
     private void emitStep(NodeDrain.Step step) {

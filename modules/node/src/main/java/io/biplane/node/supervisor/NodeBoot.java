@@ -30,6 +30,7 @@ import java.util.TreeMap;
  * @param join addresses of the machines on which the other nodes lie now, as {@code --join}
  * @param isVirtualized whether the cluster was initialized with {@code --virtualized}
  * @param policy restricts its virtual clusters
+ * @param presets application settings that every virtual cluster has unless it sets them
  * @param files where backups are kept
  */
 public record NodeBoot(
@@ -39,6 +40,7 @@ public record NodeBoot(
         List<String> join,
         boolean isVirtualized,
         TenantPolicy policy,
+        SortedMap<String, String> presets,
         Kv kv,
         FileService.Places files,
         RemoteAccess remoteAccess) {

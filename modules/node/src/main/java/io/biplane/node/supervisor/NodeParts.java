@@ -23,12 +23,15 @@ import io.biplane.kvserver.store.Store;
 import io.biplane.kvserver.wall.TenantAuthorizer;
 import io.biplane.node.change.NodeChange;
 import io.biplane.node.change.VersionStored;
+import io.biplane.node.drain.DrainOptions;
 import io.biplane.node.files.FileService;
 import io.biplane.node.health.HealthActor;
 import io.biplane.node.join.ClusterSeat;
 import io.biplane.node.join.JoinServer;
 import io.biplane.node.join.NodeRecords;
 import io.biplane.node.router.ConnectionRouter;
+import io.biplane.node.status.NodeTable;
+import io.biplane.node.status.StatusService;
 import io.biplane.recovery.backup.BackupJob;
 import io.biplane.recovery.processor.ProcessorService;
 import io.biplane.recovery.producer.ProducerJob;
@@ -251,11 +254,16 @@ final class NodeParts {
         ActorRef<FileService.Command> files = context.messageAdapter(
                 FileService.Command.class, SystemClusterSupervisor.ForFiles::new);
         services.transport().bind(FileService.SERVICE, files);
+        ActorRef<StatusService.Command> status = context.messageAdapter(
+                StatusService.Command.class, SystemClusterSupervisor.ForStatus::new);
+        services.transport().bind(StatusService.SERVICE, status);
         ActorRef<CoordinatorClient.Question> questions = context.spawn(
-                QuestionForwarder.create(coordinator, files, services.transport()), "questions");
+                QuestionForwarder.create(coordinator, files, status, services.transport()),
+                "questions");
         return new TenantServerSetup(
                 clock.nodes(),
                 boot.binary(),
+                boot.presets(),
                 new TenantServerSetup.Storage(
                         this::client,
                         kv.views().clock(),
@@ -440,6 +448,26 @@ final class NodeParts {
                         FileService.create(clock.nodes(), services, boot.files()),
                         FileService.SERVICE))
                 .tell(message);
+    }
+
+    /** Starts the status service with the first message. */
+    void tellStatus(StatusService.Command message) {
+        context.getChild(StatusService.SERVICE)
+                .map(ActorRef::<StatusService.Command>unsafeUpcast)
+                .orElseGet(() ->
+                        context.spawn(StatusService.create(statusSetup()), StatusService.SERVICE))
+                .tell(message);
+    }
+
+    private StatusService.Setup statusSetup() {
+        ActorRef<SystemClusterSupervisor.Command> guardian = context.getSelf();
+        return new StatusService.Setup(
+                clock.nodes(),
+                new NodeTable(
+                        clock.nodes(), kv.views(), config().liveness().expirationNanos(), services),
+                kv,
+                virtualClusters,
+                listener -> guardian.tell(new NodeCommand.Drain(DrainOptions.DEFAULT, listener)));
     }
 
     void runSql(NodeCommand.RunSql request) {

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.kernel.host.Transport;
 import io.biplane.node.files.FileService;
+import io.biplane.node.status.StatusService;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.sqlserver.rpc.RpcCaller;
@@ -23,6 +24,7 @@ final class QuestionForwarder {
     static Behavior<CoordinatorClient.Question> create(
             ActorRef<ControlPlaneCoordinator.Command> coordinator,
             ActorRef<FileService.Command> files,
+            ActorRef<StatusService.Command> status,
             Transport transport) {
         return Behaviors.receive((context, question) -> {
             if (question.request() instanceof CoordinatorPort.AccessFile access) {
@@ -32,6 +34,8 @@ final class QuestionForwarder {
                         .map(ActorRef::<RpcCaller.Command>unsafeUpcast)
                         .orElseGet(() -> context.spawn(RpcCaller.create(transport), CALLER))
                         .tell(new RpcCaller.Local(question, call));
+            } else if (question.request() instanceof CoordinatorPort.AskStatus ask) {
+                status.tell(new StatusService.Local(question, ask.request()));
             } else {
                 coordinator.tell(new ControlPlaneCoordinator.FromStatement(question));
             }

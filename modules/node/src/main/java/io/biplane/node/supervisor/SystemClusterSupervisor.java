@@ -23,6 +23,7 @@ import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.kvserver.store.Store;
 import io.biplane.node.change.NodeChange;
 import io.biplane.node.files.FileService;
+import io.biplane.node.status.StatusService;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.tenant.VirtualClusters;
@@ -61,6 +62,10 @@ public final class SystemClusterSupervisor {
     /** A message for the file service. */
     @TraceName("supervisor.for-files")
     record ForFiles(FileService.Command message) implements Command {}
+
+    /** A message for the status service. */
+    @TraceName("supervisor.for-status")
+    record ForStatus(StatusService.Command message) implements Command {}
 
     /** News of the tenant servers. */
     @TraceName("supervisor.servers")
@@ -248,6 +253,7 @@ public final class SystemClusterSupervisor {
                 .onMessage(NodeCommand.RunSql.class, this::onRunSql)
                 .onMessage(NodeCommand.ForPort.class, this::onForPort)
                 .onMessage(ForFiles.class, this::onForFiles)
+                .onMessage(ForStatus.class, this::onForStatus)
                 .onMessage(NodeCommand.CrashTenant.class, this::onCrashTenant)
                 .onMessage(NodeCommand.SetMembership.class, this::onSetMembership)
                 .onMessage(NodeCommand.TransferLease.class, this::onTransferLease)
@@ -351,6 +357,11 @@ public final class SystemClusterSupervisor {
 
     private Behavior<Command> onForFiles(ForFiles message) {
         parts.tellFiles(message.message());
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onForStatus(ForStatus message) {
+        parts.tellStatus(message.message());
         return Behaviors.same();
     }
 

@@ -3,12 +3,15 @@ package io.biplane.report.export;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * One metric with all its time series, in OpenMetrics text. The format wants a family in one piece,
  * each series of it in one piece, and its times rising; so points are collected here and written at
- * the end. Source: the OpenMetrics specification 1.0.0.
+ * the end. Prometheus' client library holds only one point of a series, and cannot write this.
+ * Source: the OpenMetrics specification 1.0.0.
  */
 final class MetricFamily {
     private final String name;
@@ -22,7 +25,10 @@ final class MetricFamily {
         /** Goes up and down. */
         GAUGE(""),
         /** Only goes up. */
-        COUNTER("_total");
+        COUNTER("_total"),
+        /** A counter whose name cannot take the suffix. */
+        UNKNOWN(""),
+        HISTOGRAM("");
 
         private final String suffix;
 
@@ -56,16 +62,47 @@ final class MetricFamily {
      * @param timestamp seconds since 1970, as text
      */
     void add(Map<String, String> labels, String value, String timestamp) {
-        StringBuilder series = new StringBuilder(name).append(type.suffix).append('{');
-        labels.forEach((label, content) -> series.append(
-                        series.charAt(series.length() - 1) == '{' ? "" : ",")
-                .append(label)
-                .append("=\"")
-                .append(escape(content))
-                .append('"'));
+        add(labels, type.suffix, labels, value, timestamp);
+    }
+
+    /**
+     * Adds a point of a histogram.
+     *
+     * @param bounds the upper bounds of all buckets but the last
+     * @param buckets the observations in each
+     */
+    void add(
+            Map<String, String> labels,
+            List<Long> bounds,
+            List<Long> buckets,
+            long sum,
+            String timestamp) {
+        long count = 0;
+        for (int i = 0; i < buckets.size(); i++) {
+            Map<String, String> ofBucket = new LinkedHashMap<>(labels);
+            ofBucket.put("le", i < bounds.size() ? String.valueOf((double) bounds.get(i)) : "+Inf");
+            count += buckets.get(i);
+            add(labels, "_bucket", ofBucket, String.valueOf(count), timestamp);
+        }
+        add(labels, "_count", labels, String.valueOf(count), timestamp);
+        add(labels, "_sum", labels, String.valueOf(sum), timestamp);
+    }
+
+    private void add(
+            Map<String, String> series,
+            String suffix,
+            Map<String, String> labels,
+            String value,
+            String timestamp) {
         pointsBySeries
-                .computeIfAbsent(series.append('}').toString(), first -> new ArrayList<>())
-                .add(value + " " + timestamp);
+                .computeIfAbsent(braced(series), first -> new ArrayList<>())
+                .add(name + suffix + braced(labels) + " " + value + " " + timestamp);
+    }
+
+    private static String braced(Map<String, String> labels) {
+        StringJoiner text = new StringJoiner(",", "{", "}");
+        labels.forEach((label, content) -> text.add(label + "=\"" + escape(content) + '"'));
+        return text.toString();
     }
 
     /** Writes the family; nothing when it has no series. */
@@ -74,13 +111,14 @@ final class MetricFamily {
             return;
         }
         text.append("# TYPE ").append(name).append(' ');
-        text.append(type == Type.GAUGE ? "gauge" : "counter").append('\n');
+        text.append(type.name().toLowerCase(Locale.ROOT)).append('\n');
         if (!unit.isEmpty()) {
             text.append("# UNIT ").append(name).append(' ').append(unit).append('\n');
         }
         text.append("# HELP ").append(name).append(' ').append(escape(help)).append('\n');
-        pointsBySeries.forEach((series, points) -> points.forEach(
-                point -> text.append(series).append(' ').append(point).append('\n')));
+        pointsBySeries
+                .values()
+                .forEach(points -> points.forEach(point -> text.append(point).append('\n')));
     }
 
     private static String escape(String raw) {

@@ -6,6 +6,9 @@ import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.metrics.Metric;
+import io.biplane.testbed.metrics.NodeMetrics;
+import io.biplane.testbed.metrics.Scrape;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.LatencySummary;
@@ -38,6 +41,13 @@ public final class MetricsReport implements ReportWriter {
 
     private static final List<String> LIVE_STATES =
             List.of("LIVE", "SUSPECT", "DRAINING", "DECOMMISSIONING");
+
+    /** Written from the run's lanes, which also cover the time in which no node can be scraped. */
+    private static final List<Metric> EVERY_SECOND = List.of(
+            Metric.REPLICAS_LEASEHOLDERS,
+            Metric.REPLICAS_LEADERS,
+            Metric.RANGES_UNAVAILABLE,
+            Metric.LIVENESS_LIVENODES);
 
     @Override
     public String format() {
@@ -96,6 +106,31 @@ public final class MetricsReport implements ReportWriter {
                                     fault.group(), step -> new ArrayList<>())
                             .add(fault));
             byStep.forEach(this::step);
+            result.details().scrapes().forEach(this::scrape);
+        }
+
+        private void scrape(Scrape scrape) {
+            String at = timestamp(scrape.atNanos());
+            for (NodeMetrics.Sample sample : scrape.metrics().samples()) {
+                Metric metric = sample.metric();
+                if (EVERY_SECOND.contains(metric)) {
+                    continue;
+                }
+                Map<String, String> of = of(scrape.cluster());
+                of.put("node_id", String.valueOf(scrape.metrics().nodeId()));
+                of.put("tenant", sample.tenant());
+                Type type = switch (metric.type()) {
+                    case COUNTER -> Type.UNKNOWN;
+                    case GAUGE -> Type.GAUGE;
+                    case HISTOGRAM -> Type.HISTOGRAM;
+                };
+                MetricFamily family = family(sample.name(), type, "", metric.help());
+                if (type == Type.HISTOGRAM) {
+                    family.add(of, Metric.BUCKET_NANOS, sample.buckets(), sample.value(), at);
+                } else {
+                    family.add(of, String.valueOf(sample.value()), at);
+                }
+            }
         }
 
         private void cluster(String cluster) {

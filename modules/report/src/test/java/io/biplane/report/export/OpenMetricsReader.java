@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads OpenMetrics text as strictly as a backfill needs it: the grammar of the specification 1.0.0
- * for gauges and counters, a timestamp on each sample, families and series in one piece, times
- * rising.
+ * , a timestamp on each sample, families and series in one piece, times rising.
  */
 public final class OpenMetricsReader {
     private static final String NAME = "[a-zA-Z_:][a-zA-Z0-9_:]*";
@@ -84,7 +83,7 @@ public final class OpenMetricsReader {
         }
         if (kind.equals("TYPE")) {
             type = content;
-            return content.equals("gauge") || content.equals("counter") ? "" : "unknown type";
+            return content.matches("gauge|counter|unknown|histogram") ? "" : "unknown type";
         }
         return kind.equals("UNIT") && !name.endsWith("_" + content)
                 ? "the name lacks its unit"
@@ -92,12 +91,15 @@ public final class OpenMetricsReader {
     }
 
     private String sample(Matcher sample) {
-        String wanted = family + (type.equals("counter") ? "_total" : "");
-        if (type.isEmpty() || !sample.group(1).equals(wanted)) {
+        boolean isHistogram = type.equals("histogram");
+        String wanted = family
+                + (isHistogram ? "_(bucket|count|sum)" : type.equals("counter") ? "_total" : "");
+        if (type.isEmpty() || !sample.group(1).matches(wanted)) {
             return "a sample outside its family";
         }
         String own = sample.group(1) + sample.group(2);
-        if (!own.equals(series) && pointsBySeries.containsKey(own)) {
+        // The samples of a histogram's point come together.
+        if (!isHistogram && !own.equals(series) && pointsBySeries.containsKey(own)) {
             return "the series is in two pieces";
         }
         series = own;

@@ -104,10 +104,12 @@ public record DemoRequest(
      *     for one that goes with the session
      * @param sockets folder of unix sockets; empty for none
      * @param externalIo folder behind {@code nodelocal://}; empty for the simulated disks
+     * @param logs folder that takes a log of each node
      */
     public record Files(
             Optional<Path> url,
             Optional<Path> certificates,
             Optional<Path> sockets,
-            Optional<Path> externalIo) {}
+            Optional<Path> externalIo,
+            Optional<Path> logs) {}
 }

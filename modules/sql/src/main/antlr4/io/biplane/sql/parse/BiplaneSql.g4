@@ -35,6 +35,7 @@ statement
     | restore
     | showBackups
     | jobStatement
+    | statusStatement
     | createSchedule
     | externalConnection
     | replication
@@ -83,7 +84,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -100,7 +101,7 @@ tablePrimary
     | LATERAL? functionCall (WITH ORDINALITY)? tableAlias?
     | LBRACKET (showFingerprints | showReplication | virtualCluster) RBRACKET tableAlias?
     | LPAREN tableRef RPAREN
-    | LBRACKET (showJobs | SHOW variable) RBRACKET tableAlias?
+    | LBRACKET (showJobs | showSessions | SHOW variable) RBRACKET tableAlias?
     ;
 
 tableAlias : (AS name | bareAlias) aliasColumns? ;
@@ -320,6 +321,20 @@ showReplication
 replicationColumns : REPLICATION status=name | prior=name REPLICATION details=name ;
 
 replicationWord : REPLICATION | COMPLETE ;
+
+// ---- sessions and nodes ----
+
+/** NODE and its actions are matched as names. */
+statusStatement
+    : showSessions
+    | CANCEL (QUERY | SESSION) (IF EXISTS)? expr
+    | CANCEL (QUERIES | SESSIONS) (IF EXISTS)? select
+    | ALTER kind=name INTEGER (COMMA INTEGER)* phase=(CHECK | START | END)? action=IDENTIFIER
+    ;
+
+showSessions : SHOW ALL? (CLUSTER | LOCAL)? (SESSIONS | STATEMENTS | QUERIES) ;
+
+statusWord : QUERY | QUERIES | SESSIONS | STATEMENTS ;
 
 // ---- session ----
 
@@ -549,7 +564,8 @@ bareFunction
     | SESSION_USER
     ;
 functionName : (name DOT)* (name | CURRENT_SCHEMA) | LEFT | RIGHT ;
-columnName : name (DOT name)* ;
+/** TIMESTAMP is a column of system.eventlog. */
+columnName : name (DOT name)* | TIMESTAMP ;
 number : INTEGER | DECIMAL_NUMBER ;
 string : STRING_LITERAL | ESCAPE_STRING ;
 
@@ -585,7 +601,7 @@ nonReserved
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
     | BACKUP | BACKUPS | RESTORE
-    | jobWord | replicationWord
+    | jobWord | statusWord | replicationWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
     | grantWord
     | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
@@ -602,6 +618,7 @@ ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
 REPLICATION : 'replication' ; COMPLETE : 'complete' ;
 JOB : 'job' ; JOBS : 'jobs' ; PAUSE : 'pause' ; RESUME : 'resume' ; CANCEL : 'cancel' ;
+QUERY : 'query' ; QUERIES : 'queries' ; SESSIONS : 'sessions' ; STATEMENTS : 'statements' ;
 SCHEDULE : 'schedule' ; SCHEDULES : 'schedules' ; RECURRING : 'recurring' ;
 ABORT : 'abort' ; ALL : 'all' ; ALTER : 'alter' ; ANALYZE : 'analyze' ; AND : 'and' ;
 ANY : 'any' ; ARRAY : 'array' ; AS : 'as' ; ASC : 'asc' ;

@@ -121,6 +121,17 @@ public interface ControlPlane {
                 .toException();
     }
 
+    /** The same for sessions and nodes. */
+    default StatusPort status() {
+        throw SqlError.unsupported("cluster status without a cluster", "Connect to a node.", 0)
+                .toException();
+    }
+
+    /** Present while the virtual cluster keeps an event log. */
+    default Optional<EventSink> eventSink() {
+        return Optional.empty();
+    }
+
     default DroppedData droppedData() {
         return DroppedData.KEPT;
     }

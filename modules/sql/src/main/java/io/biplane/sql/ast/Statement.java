@@ -15,6 +15,7 @@ public sealed interface Statement
                 Statement.Session,
                 ControlStatement,
                 JobStatement,
+                StatusStatement,
                 RangeStatement,
                 RecoveryStatement {
     /** Statements that are bound against the catalog and planned. */

@@ -37,8 +37,12 @@ public final class TableNames {
     /** The table {@code name} means; 42P01, 3D000 or 3F000 if there is none. */
     public static TableDescriptor resolve(CatalogSnapshot catalog, String current, TableName name) {
         Schema schema = schemaOf(name, current);
-        Optional<TableDescriptor> system = schema.isSystem()
-                ? CatalogTables.find(schema.name(), name.table())
+        boolean isBuiltIn =
+                schema.isSystem() || schema.database().equals(DatabaseDescriptor.SYSTEM.name());
+        Optional<TableDescriptor> system = isBuiltIn
+                ? CatalogTables.find(
+                        schema.isSystem() ? schema.name() : CatalogTables.SYSTEM_DATABASE,
+                        name.table())
                 : Optional.empty();
         // Session variables can be shown without a database.
         if (system.isPresent() && system.get().equals(CatalogTables.settings())) {
@@ -47,7 +51,7 @@ public final class TableNames {
         long databaseId = catalog.database(schema.database())
                 .orElseThrow(() -> inUnknownDatabase(name, schema.database()))
                 .id();
-        return (schema.isSystem()
+        return (isBuiltIn
                         ? system.map(table -> table.in(databaseId))
                         : catalog.table(databaseId, name.table()))
                 .orElseThrow(() -> undefined(name));

@@ -96,6 +96,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.CreateScheduleContext create) {
             return ScheduleSyntax.build(create, exprs);
         }
+        if (kind instanceof BiplaneSqlParser.StatusStatementContext status) {
+            return StatusSyntax.build(status, exprs);
+        }
         if (kind instanceof BiplaneSqlParser.JobStatementContext jobs) {
             return new JobBuilder(exprs, jobs).statement(jobs);
         }

@@ -337,7 +337,9 @@ final class ExprBuilder {
     }
 
     private Expr columnName(BiplaneSqlParser.ColumnNameContext context) {
-        List<String> parts = context.name().stream().map(Names::text).toList();
+        List<String> parts = context.TIMESTAMP() != null
+                ? List.of("timestamp")
+                : context.name().stream().map(Names::text).toList();
         int last = parts.size() - 1;
         return new Expr.ColumnName(
                 parts.subList(0, last), parts.get(last), Names.position(context));

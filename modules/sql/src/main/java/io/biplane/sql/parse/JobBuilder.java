@@ -86,9 +86,14 @@ final class JobBuilder {
         if (one == null) {
             return exprs.queries().select(Objects.requireNonNull(many));
         }
+        return single(one, "int8");
+    }
+
+    /** {@code SELECT one::type}. */
+    Statement.Select single(BiplaneSqlParser.ExprContext one, String type) {
         Expr id = new Expr.Cast(
                 exprs.expr(one),
-                new Expr.TypeName("int8", List.of(), false, position),
+                new Expr.TypeName(type, List.of(), false, position),
                 Names.position(one));
         return select(List.of(item(id)), Optional.empty(), Optional.empty());
     }
@@ -106,16 +111,16 @@ final class JobBuilder {
         return new Expr.ColumnName(List.of(), name, position);
     }
 
-    private static Query.Item item(Expr value) {
+    static Query.Item item(Expr value) {
         return new Query.Value(value, Optional.empty());
     }
 
-    private Query.Source table(String name) {
+    Query.Source table(String name) {
         return new Query.Table(
                 new Query.TableName(List.of("crdb_internal", name), position), Optional.empty());
     }
 
-    private Statement.Select select(
+    Statement.Select select(
             List<Query.Item> items, Optional<Query.Source> from, Optional<Expr> where) {
 
         return new Statement.Select(

@@ -268,6 +268,13 @@ final class QueryBuilder {
             shown.add(source);
             return source;
         }
+        if (context.showSessions() != null) {
+            return new Query.Derived(
+                    StatusSyntax.shown(context.showSessions(), exprs),
+                    false,
+                    alias,
+                    Names.position(context));
+        }
         if (context.showJobs() != null) {
             return new Query.Derived(
                     new JobBuilder(exprs, context).shown(context.showJobs()),

@@ -14,6 +14,7 @@ import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.StatusStatement;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +75,9 @@ public final class Unparser {
         }
         if (statement instanceof CreateSchedule create) {
             return ScheduleSyntax.unparse(create);
+        }
+        if (statement instanceof StatusStatement status) {
+            return StatusSyntax.unparse(status);
         }
         if (statement instanceof JobStatement jobs) {
             return jobs.tag() + " " + QueryUnparser.unparse(jobs.ids());

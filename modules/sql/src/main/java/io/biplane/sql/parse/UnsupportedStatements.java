@@ -97,15 +97,10 @@ final class UnsupportedStatements {
             new Group("SHOW CREATE TABLE has them.", "show indexes"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",
-                    "cancel queries",
-                    "cancel query",
-                    "cancel session",
-                    "cancel sessions",
                     "comment",
                     "create changefeed",
                     "create function",
-                    "show range",
-                    "show sessions"));
+                    "show range"));
 
     /** What may follow the name in ALTER TABLE, INDEX, DATABASE and RANGE. */
     private static final List<String> RANGE_ACTIONS =

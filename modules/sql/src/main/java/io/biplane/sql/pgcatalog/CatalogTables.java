@@ -29,6 +29,9 @@ public final class CatalogTables {
     /** What CockroachDB shows of itself; few tools ask for more than its version. */
     public static final String COCKROACH_SCHEMA = "crdb_internal";
 
+    /** In place of a schema, for the tables of the database {@code system}. */
+    public static final String SYSTEM_DATABASE = "system";
+
     private static final TreeMap<String, SystemTable> BY_NAME = new TreeMap<>();
     private static final TreeMap<Long, SystemTable> BY_OID = new TreeMap<>();
 

@@ -29,6 +29,9 @@ final class Relations {
             indexes(table).forEach(this::add);
         }
         for (SystemTable table : CatalogTables.all()) {
+            if (!CatalogTables.isSchema(table.schema())) {
+                continue;
+            }
             add(new Relation(
                     table.oid(),
                     table.name(),

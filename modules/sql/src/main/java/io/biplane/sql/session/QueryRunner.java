@@ -3,7 +3,7 @@ package io.biplane.sql.session;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
-import io.biplane.sql.admin.JobPort;
+import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -38,7 +38,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -204,19 +203,28 @@ final class QueryRunner {
         Promise<?> users = plan.tables().contains(CatalogTables.users())
                 ? bounds.cancellation().orCancelled(controlPlane.users())
                 : Promise.ready(true);
-        return users.flatMap(known -> fetch(plan, CatalogTables.jobs(), JobPort::jobs))
-                .flatMap(done -> fetch(plan, CatalogTables.schedules(), JobPort::schedules));
+        Promise<Boolean> all = users.flatMap(known -> fetch(
+                        plan, CatalogTables.jobs(), () -> controlPlane.jobs().jobs()))
+                .flatMap(done -> fetch(
+                        plan,
+                        CatalogTables.schedules(),
+                        () -> controlPlane.jobs().schedules()));
+        for (StatusPort.Table table : StatusPort.Table.values()) {
+            all = all.flatMap(done -> fetch(
+                    plan,
+                    CatalogTables.find(table.schema(), table.tableName()).orElseThrow(),
+                    () -> controlPlane.status().rows(table)));
+        }
+        return all;
     }
 
     private Promise<Boolean> fetch(
-            PhysicalPlan plan,
-            TableDescriptor table,
-            Function<JobPort, Promise<List<Object[]>>> read) {
+            PhysicalPlan plan, TableDescriptor table, Supplier<Promise<List<Object[]>>> read) {
         if (plan.tables().stream().noneMatch(used -> used.id() == table.id())) {
             return Promise.ready(true);
         }
         return bounds.cancellation()
-                .orCancelled(read.apply(controlPlane.jobs()))
+                .orCancelled(read.get())
                 .then(rows -> view.use(table, rows))
                 .map(rows -> true);
     }

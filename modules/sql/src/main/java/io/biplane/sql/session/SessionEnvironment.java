@@ -29,6 +29,11 @@ public interface SessionEnvironment {
         return 0;
     }
 
+    /** The id of the node that the session runs on. */
+    default int nodeId() {
+        return 1;
+    }
+
     /** The release whose SQL is spoken. */
     default ClusterVersion release() {
         return Function.ALWAYS;

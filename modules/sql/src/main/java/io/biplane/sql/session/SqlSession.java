@@ -8,6 +8,7 @@ import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -52,6 +53,7 @@ public final class SqlSession {
     private final StatementRunner runner;
     private final Authorizer authorizer;
     private final StatementBounds bounds;
+    private final SessionEvents events;
     private final List<Notice> notices = new ArrayList<>();
     private boolean isBusy;
     private Batch batch = Batch.NONE;
@@ -79,9 +81,11 @@ public final class SqlSession {
         if (server.environment().readerTime().isPresent()) {
             variables.forbidWrites();
         }
+        variables.nodeId(server.environment().nodeId());
         this.controlPlane = ports.controlPlane();
         this.authorizer = new Authorizer(user, controlPlane, variables, bounds);
         this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);
+        this.events = new SessionEvents(controlPlane, transaction, variables, bounds);
     }
 
     /**
@@ -250,7 +254,7 @@ public final class SqlSession {
         return start(
                 work,
                 () -> transaction.isOfBatch()
-                        ? ifUserExists(() -> runner.commit(work))
+                        ? ifUserExists(() -> commit(work))
                         : Promise.ready(StatementResult.done("", work)));
     }
 
@@ -416,9 +420,7 @@ public final class SqlSession {
                                 SqlState.NO_ACTIVE_TRANSACTION,
                                 "there is no transaction in progress")));
             }
-            return statement instanceof Statement.Commit
-                    ? runner.commit(work)
-                    : runner.rollback(work);
+            return statement instanceof Statement.Commit ? commit(work) : runner.rollback(work);
         }
         transaction.checkUsable();
         if (statement instanceof Statement.Execute execute) {
@@ -456,7 +458,7 @@ public final class SqlSession {
             if (control.isChange()) {
                 transaction.endIfUntouched();
             }
-            return runner.control(control, work)
+            return events.after(statement, runner.control(control, work))
                     .then(done -> controlPlane.notice(control).ifPresent(notices::add));
         }
         if (statement instanceof Statement.CreateTable create) {
@@ -465,13 +467,18 @@ public final class SqlSession {
         if (statement instanceof Statement.CreateIndex
                 || statement instanceof Statement.DropIndex
                 || statement instanceof JobStatement
+                || statement instanceof StatusStatement.AlterNodes
                 || statement instanceof RangeStatement range && range.isChange()
                 || statement instanceof RecoveryStatement recovery && recovery.isChange()) {
             transaction.endIfUntouched();
         } else if (!(statement instanceof Statement.Begin)) {
             joinBatch();
         }
-        return runner.run(current, parameters, work);
+        return events.after(statement, runner.run(current, parameters, work));
+    }
+
+    private Promise<StatementResult> commit(WorkCounters work) {
+        return events.commit(() -> runner.commit(work));
     }
 
     private void joinBatch() {

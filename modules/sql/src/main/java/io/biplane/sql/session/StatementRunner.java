@@ -14,6 +14,7 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
+import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
@@ -135,12 +136,21 @@ final class StatementRunner {
                     .flatMap(request -> queries.run(request, parameters, work))
                     .flatMap(ids -> runner.run(jobs, ids, work));
         }
+        if (statement instanceof StatusStatement.Cancel cancel) {
+            StatusRunner runner = new StatusRunner(controlPlane.status(), bounds);
+            return queries.run(request(cancel.ids(), prepared), parameters, work)
+                    .flatMap(ids -> runner.cancel(cancel, ids, work));
+        }
         if (!parameters.isEmpty()) {
             throw new SqlException(
                     SqlState.UNDEFINED_PARAMETER, "this statement takes no arguments");
         }
         if (statement instanceof RecoveryStatement recovery) {
             return recovery(recovery, work);
+        }
+        if (statement instanceof StatusStatement.AlterNodes alter) {
+            checkAlone("ALTER NODE");
+            return new StatusRunner(controlPlane.status(), bounds).alter(alter, work);
         }
         if (statement instanceof Statement.Begin begin) {
             return begin(begin, work);
@@ -226,6 +236,7 @@ final class StatementRunner {
                 variables.textSettings(),
                 prepared.parsed().statement() instanceof Statement.Explain
                                 || prepared.parsed().statement() instanceof JobStatement
+                                || prepared.parsed().statement() instanceof StatusStatement
                                 || statement instanceof Statement.SplitPoints
                         ? List.of()
                         : prepared.description().columns(),
@@ -406,6 +417,14 @@ final class StatementRunner {
                     .flatMap(request -> plans.plan(request, transaction.changedCatalog(), work))
                     .map(compiled -> new StatementDescription(
                             compiled.plan().parameterTypes(), JobStatementRunner.columns(jobs)));
+        }
+        if (statement instanceof StatusStatement.Cancel cancel) {
+            return plans.plan(request(cancel.ids(), prepared), transaction.changedCatalog(), work)
+                    .map(compiled ->
+                            new StatementDescription(compiled.plan().parameterTypes(), List.of()));
+        }
+        if (statement instanceof StatusStatement.AlterNodes alter) {
+            return Promise.ready(new StatementDescription(List.of(), StatusRunner.columns(alter)));
         }
         if (!(statement instanceof Statement.Plannable plannable)) {
             return Promise.ready(StatementDescription.EMPTY);

@@ -105,6 +105,7 @@ public final class SessionVariables {
                 "lock_timeout|0|DURATION",
                 "max_identifier_length|63|READ_ONLY",
                 "max_index_keys|32|READ_ONLY",
+                "node_id||READ_ONLY",
                 "password_encryption|scram-sha-256|WORD|scram-sha-256",
                 "row_security|off|BOOLEAN",
                 "search_path|\"$user\", public|TEXT",
@@ -292,6 +293,11 @@ public final class SessionVariables {
     /** Sets {@code crdb_version}, in which drivers look for a release such as {@code v25.2.0}. */
     public void release(String release) {
         values.put("crdb_version", "CockroachDB " + release + " (simulated by Biplane)");
+    }
+
+    /** Sets {@code node_id}. */
+    public void nodeId(int node) {
+        values.put("node_id", String.valueOf(node));
     }
 
     /** What {@code is_superuser} says; before the session's first statement. */

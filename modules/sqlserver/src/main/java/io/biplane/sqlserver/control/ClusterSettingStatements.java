@@ -17,6 +17,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
@@ -121,7 +122,11 @@ final class ClusterSettingStatements {
             Optional<String> value) {
         context.server()
                 .services()
-                .emit(new SqlServerChange.SettingChanged(tenant, setting.name(), value));
+                .emit(new SqlServerChange.SettingChanged(
+                        tenant,
+                        setting.name(),
+                        value.map(text ->
+                                Secrets.isSecretSetting(setting.name()) ? Secrets.MASK : text)));
     }
 
     static Promise<ControlReply> showOne(

@@ -8,6 +8,8 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
+import io.biplane.sqlserver.status.StatusReply;
+import io.biplane.sqlserver.status.StatusRequest;
 
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,13 +42,28 @@ public final class CoordinatorClient implements CoordinatorPort {
      * @param refusal why not; empty when done
      * @param file present in the answer to an {@link AccessFile}
      * @param reply present in the answer to a {@link Call}
+     * @param status present in the answer to an {@link AskStatus}
      */
     @TraceName("operator.answer")
     public record Answer(
             long id,
             Optional<String> refusal,
             Optional<FileReply> file,
-            Optional<Promise.Outcome<Bytes>> reply) {
+            Optional<Promise.Outcome<Bytes>> reply,
+            Optional<StatusReply> status) {
+        public Answer(
+                long id,
+                Optional<String> refusal,
+                Optional<FileReply> file,
+                Optional<Promise.Outcome<Bytes>> reply) {
+            this(id, refusal, file, reply, Optional.empty());
+        }
+
+        public static Answer of(long id, StatusReply status) {
+            return new Answer(
+                    id, Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(status));
+        }
+
         public Answer(long id, Optional<String> refusal, Optional<FileReply> file) {
             this(id, refusal, file, Optional.empty());
         }
@@ -82,6 +99,17 @@ public final class CoordinatorClient implements CoordinatorPort {
                 throw failure.error().toException();
             }
             return ((Promise.Success<Bytes>) reply).value();
+        });
+    }
+
+    @Override
+    public Promise<StatusReply> status(StatusRequest request) {
+        return send(new AskStatus(request)).map(answer -> {
+            StatusReply reply = answer.status().orElseThrow();
+            if (reply instanceof StatusReply.Failed failed) {
+                throw failed.error().toException();
+            }
+            return reply;
         });
     }
 

@@ -7,6 +7,8 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
+import io.biplane.sqlserver.status.StatusReply;
+import io.biplane.sqlserver.status.StatusRequest;
 
 import java.time.Duration;
 import java.util.List;
@@ -109,6 +111,12 @@ public interface CoordinatorPort {
 
     /** The service's reply. Fails with its error, or with 08006 if none arrives in time. */
     Promise<Bytes> call(Call call);
+
+    /** A request to the node's status service; sent with {@link #status}. */
+    record AskStatus(StatusRequest request) implements Request {}
+
+    /** The reply; fails with the error of a {@link StatusReply.Failed}. */
+    Promise<StatusReply> status(StatusRequest request);
 
     /** Always answered; a failure is a {@link FileReply.Failed}. */
     Promise<FileReply> file(AccessFile access);

@@ -4,10 +4,12 @@ import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.admin.EventSink;
 import io.biplane.sql.admin.FingerprintPort;
 import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.AlterCapabilities;
 import io.biplane.sql.ast.ControlStatement;
@@ -112,6 +114,18 @@ public final class NodeControlPlane
     @Override
     public JobPort jobs() {
         return new JobStatements(context);
+    }
+
+    @Override
+    public StatusPort status() {
+        return new StatusStatements(context);
+    }
+
+    @Override
+    public Optional<EventSink> eventSink() {
+        return EventLog.ENABLED.in(context.server().settings())
+                ? Optional.of(new EventLog(context))
+                : Optional.empty();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.biplane.base.invariant.Invariant;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.change.ServerMeasurement;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
@@ -117,6 +118,9 @@ public final class JobRegistry {
     public void onStopped(JobRunner.Stopped end) {
         JobClaim claim =
                 Objects.requireNonNull(attempts.remove(end.id())).claimed().claim();
+        context.server()
+                .services()
+                .measured(new ServerMeasurement.JobAttemptEnded(context.server().name(), end.id()));
         end.failure().ifPresent(error -> decide(end.id(), Optional.of(new Failure(claim, error))));
     }
 

@@ -20,6 +20,7 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
@@ -71,6 +72,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     private final StatementQueue queue = new StatementQueue();
     private final SessionTimeouts timeouts;
     private final StatementLog log;
+    private final TransactionMeter meter;
     /** Empty before the first. */
     private Optional<StatementId> latest = Optional.empty();
     /** Present once a statement has found that the user is dropped, which ends the session. */
@@ -84,13 +86,15 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
      * @param userCheck fails with 28000 once the user is dropped; may read over the given port
      * @param events where the session tells of its end
      * @param connected called when the session stands
+     * @param activity where the session shows what it is doing
      */
     public record Client(
             String name,
             String user,
             Function<KvPort, Promise<Long>> userCheck,
             ActorRef<SessionProtocol.Event> events,
-            Consumer<ActorRef<SessionProtocol.Command>> connected) {}
+            Consumer<ActorRef<SessionProtocol.Command>> connected,
+            SessionActivity activity) {}
 
     private SessionActor(
             ActorContext<SessionProtocol.Command> context,
@@ -140,6 +144,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 "distsql_workmem", String.valueOf(WORKMEM.in(settings).count()));
         this.timeouts = new SessionTimeouts(timers, session, settings);
         this.log = new StatementLog(setup.server(), client.name());
+        this.meter = new TransactionMeter(setup.server());
     }
 
     /** A session for a client that has been let in. */
@@ -168,6 +173,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 .onMessageEquals(
                         SessionProtocol.StatementTimedOut.INSTANCE,
                         () -> onCancel(session::timeOut))
+                .onMessage(SessionProtocol.CancelQuery.class, this::onCancelQuery)
                 .onMessageEquals(SessionProtocol.Close.INSTANCE, () -> endWithoutClient("client"))
                 .onMessageEquals(SessionProtocol.Drain.INSTANCE, this::onDrain)
                 .onMessage(SessionProtocol.End.class, this::onEnd)
@@ -179,6 +185,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         services().charge(setup.costs().login().connectNanos());
         services().emit(new SqlServerChange.SessionOpened(setup.server().name(), client.name()));
         log.onConnected();
+        client.activity().onOpened(session);
         timeouts.onRest();
         client.connected().accept(getContext().getSelf());
     }
@@ -238,6 +245,14 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         return proceed();
     }
 
+    private Behavior<SessionProtocol.Command> onCancelQuery(SessionProtocol.CancelQuery cancel) {
+        boolean isRunning = client.activity()
+                .info()
+                .filter(info -> info.has(StatusStatement.Work.QUERIES, cancel.id()))
+                .isPresent();
+        return isRunning ? onCancel(session::cancel) : this;
+    }
+
     private Behavior<SessionProtocol.Command> onDrain() {
         queue.drain();
         return proceed();
@@ -271,12 +286,21 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
             latest = Optional.of(new StatementId(client.name(), statement.requestId()));
         }
         reached(SqlStage.EXECUTE, statement);
-        boolean isPart = statement instanceof SessionProtocol.Call call
-                && call.call().running().isEmpty();
+        boolean isPart = StatementLog.isPart(statement);
         services().charge(isPart ? 0 : setup.costs().statementNanos());
         timeouts.onBegin();
         log.onBegin();
+        meter.onBegin();
+        if (!isPart) {
+            client.activity().onBegin(sqlOf(statement));
+        }
         run(statement).then(done -> onResult(statement, done));
+    }
+
+    private String sqlOf(SessionProtocol.Statement statement) {
+        return statement instanceof SessionProtocol.ExecutePrepared execute
+                ? session.prepared(execute.name()).map(known -> known.sql()).orElse("")
+                : StatementLog.text(statement);
     }
 
     private Promise<StatementResult> run(SessionProtocol.Statement statement) {
@@ -300,6 +324,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         sleeps.interrupt(STATEMENT_OVER);
         timeouts.onRest();
         log.onResult(statement, result);
+        client.activity().onResult();
+        meter.onResult(!StatementLog.isPart(statement), result, session.state());
         fatal = result.error().filter(error -> error.state() == SqlState.INVALID_AUTHORIZATION);
         if (fatal.isPresent()) {
             return;
@@ -371,6 +397,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         session.close();
         flows.close();
         log.onDisconnected(reason);
+        client.activity().onClosed();
+        meter.onClosed();
         services()
                 .emit(new SqlServerChange.SessionClosed(
                         setup.server().name(), client.name(), reason));

@@ -83,6 +83,10 @@ public final class SessionProtocol {
         INSTANCE
     }
 
+    /** As {@link Cancel}, but only if the statement with this id still runs. */
+    @TraceName("session.cancel-query")
+    public record CancelQuery(String id) implements Command {}
+
     /** The client hangs up; an open transaction is rolled back. */
     @TraceName("session.close")
     public enum Close implements Command, WireMessage {

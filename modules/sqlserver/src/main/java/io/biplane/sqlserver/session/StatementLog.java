@@ -1,11 +1,11 @@
 package io.biplane.sqlserver.session;
 
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.base.redact.UriCredentials;
 import io.biplane.kernel.host.NodeLog;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.change.StatementEnded;
 import io.biplane.sqlserver.control.ServerView;
@@ -59,8 +59,7 @@ final class StatementLog {
     }
 
     void onResult(SessionProtocol.Statement statement, StatementResult result) {
-        if (statement instanceof SessionProtocol.Call call
-                && call.call().running().isEmpty()) {
+        if (isPart(statement)) {
             return;
         }
         SettingsSnapshot settings = server.settings();
@@ -87,12 +86,18 @@ final class StatementLog {
                 "{} client={} statement={} age_ms={} error={}",
                 event,
                 client,
-                UriCredentials.redact(text(statement)),
+                Secrets.redact(text(statement)),
                 tookNanos / NANOS_PER_MILLI,
                 result.error().map(error -> error.code()).orElse(""));
     }
 
-    private static String text(SessionProtocol.Statement statement) {
+    /** Whether it is a step of the wire protocol that runs no statement. */
+    static boolean isPart(SessionProtocol.Statement statement) {
+        return statement instanceof SessionProtocol.Call call
+                && call.call().running().isEmpty();
+    }
+
+    static String text(SessionProtocol.Statement statement) {
         if (statement instanceof SessionProtocol.Execute execute) {
             return execute.sql();
         } else if (statement instanceof SessionProtocol.Prepare prepare) {

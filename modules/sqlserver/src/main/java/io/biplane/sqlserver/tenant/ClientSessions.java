@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.change.SqlServerChange;
@@ -13,9 +14,13 @@ import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.AuthenticationRules;
 import io.biplane.sqlserver.control.UserDirectory;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.session.SessionActivity;
 import io.biplane.sqlserver.session.SessionActor;
 import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.sqlserver.session.SessionSetup;
+import io.biplane.sqlserver.status.ListedSession;
+import io.biplane.sqlserver.status.StatusReply;
+import io.biplane.sqlserver.status.StatusRequest;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.ArrayList;
@@ -48,6 +53,7 @@ final class ClientSessions {
     private final KvPort kv;
     private final SessionSetup sessionSetup;
     private final TreeMap<Long, ActorRef<SessionProtocol.Command>> open = new TreeMap<>();
+    private final TreeMap<Long, SessionActivity> activities = new TreeMap<>();
     private final KeepAlive keepAlive;
     private final SessionUsers sessionUsers;
     private final BooleanSupplier isRefusing;
@@ -91,6 +97,27 @@ final class ClientSessions {
         open.values().forEach(session -> session.tell(command));
     }
 
+    /** Lists the open sessions, or cancels one or its query. */
+    StatusReply answer(StatusRequest.ToServer request) {
+        List<ListedSession> found = new ArrayList<>();
+        activities.forEach((id, activity) -> activity.info().ifPresent(info -> {
+            if (!(request instanceof StatusRequest.Cancel cancel)) {
+                found.add(info);
+            } else if (info.has(cancel.work(), cancel.id())) {
+                found.add(info);
+                open.get(id).tell(commandOf(cancel));
+            }
+        }));
+        return new StatusReply.Sessions(found);
+    }
+
+    /** CockroachDB closes the connection of a canceled session, so the code is a lost one's. */
+    private static SessionProtocol.Command commandOf(StatusRequest.Cancel cancel) {
+        return cancel.work() == StatusStatement.Work.SESSIONS
+                ? new SessionProtocol.End("08006", "terminating connection due to CANCEL SESSION")
+                : new SessionProtocol.CancelQuery(cancel.id());
+    }
+
     /** Keeps a login among the pending ones until its user is read. */
     private <T> Promise<T> whilePending(ConnectProtocol.ToServer request, Promise<T> read) {
         pending.add(request);
@@ -106,6 +133,7 @@ final class ClientSessions {
 
     void ended(long id) {
         open.remove(id);
+        activities.remove(id);
         keepAlive.ended(id);
         sessionUsers.ended(id);
     }
@@ -242,6 +270,9 @@ final class ClientSessions {
             return;
         }
         long id = ++lastId;
+        SessionActivity activity = new SessionActivity(
+                setup.services(), setup.node(), id, connect.user(), connect.clientName());
+        activities.put(id, activity);
         SessionActor.Client client = new SessionActor.Client(
                 connect.clientName(),
                 connect.user(),
@@ -249,7 +280,8 @@ final class ClientSessions {
                 connect.events(),
                 session -> connect.replyTo()
                         .tell(new ConnectProtocol.Connected(
-                                session, state.name(), setup.node().toString())));
+                                session, state.name(), setup.node().toString())),
+                activity);
         ActorRef<SessionProtocol.Command> session =
                 context.spawn(SessionActor.create(sessionSetup, client), "session-" + id);
         context.watchWith(session, new TenantServerProtocol.SessionEnded(id));

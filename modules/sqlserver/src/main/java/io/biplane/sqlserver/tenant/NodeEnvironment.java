@@ -53,6 +53,11 @@ final class NodeEnvironment implements SessionEnvironment {
     }
 
     @Override
+    public int nodeId() {
+        return setup.node().value();
+    }
+
+    @Override
     public ClusterVersion release() {
         return setup.binary();
     }

@@ -20,6 +20,7 @@ import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What a tenant server knows: its rows as last read, what the system virtual cluster imposes.
@@ -38,15 +39,16 @@ final class ServerState implements ServerView {
     /** Present in a reader virtual cluster, from its first poll on. */
     private Optional<Timestamp> readerTime = Optional.empty();
 
-    /** The settings are what rows and overrides say. */
+    /** The settings are what presets, rows and overrides say. */
     private record Known(
             OwnRows rows,
             TenantServerProtocol.OverridesChanged overrides,
-            SettingsSnapshot settings) {
-        static Known of(OwnRows rows, TenantServerProtocol.OverridesChanged overrides) {
-            return new Known(
-                    rows, overrides, SettingsSnapshot.of(rows.settings(), overrides.settings()));
-        }
+            SettingsSnapshot settings) {}
+
+    private Known knownOf(OwnRows rows, TenantServerProtocol.OverridesChanged overrides) {
+        SortedMap<String, String> own = new TreeMap<>(setup.presets());
+        own.putAll(rows.settings());
+        return new Known(rows, overrides, SettingsSnapshot.of(own, overrides.settings()));
     }
 
     private enum Phase {
@@ -65,7 +67,7 @@ final class ServerState implements ServerView {
         this.record = record;
         this.ids = new UniqueIds(setup);
         this.users = new Users(record.id());
-        this.known = Known.of(OwnRows.NONE, overrides);
+        this.known = knownOf(OwnRows.NONE, overrides);
         this.live = new LiveSettings(known.settings());
     }
 
@@ -96,11 +98,11 @@ final class ServerState implements ServerView {
     }
 
     void rows(OwnRows read) {
-        know(Known.of(read, known.overrides()));
+        know(knownOf(read, known.overrides()));
     }
 
     void overrides(TenantServerProtocol.OverridesChanged change) {
-        know(Known.of(known.rows(), change));
+        know(knownOf(known.rows(), change));
     }
 
     private void know(Known newest) {
@@ -111,7 +113,7 @@ final class ServerState implements ServerView {
                     .measured(new SettingsKnown(
                             record.id(),
                             record.name(),
-                            newest.rows().settings(),
+                            newest.settings().own(),
                             newest.overrides().settings(),
                             live));
         }

@@ -24,6 +24,7 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.flow.FlowPlans;
 import io.biplane.sql.session.TenantSql;
 import io.biplane.sql.types.KeyEncoding;
+import io.biplane.sqlserver.change.ServerMeasurement;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.connect.ConnectProtocol;
@@ -113,6 +114,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.timers = timers;
         this.setup = setup;
         this.parent = parent;
+        setup.services().measured(new ServerMeasurement.Starting(tenant.id(), tenant.name()));
         this.state = new ServerState(setup, tenant, initial);
         ActorRef<KvClient.Command> client = context.spawn(
                 setup.storage().client().apply(tenant.id(), state.live()), "kv-client");
@@ -228,6 +230,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 .onMessage(
                         TenantServerProtocol.CoordinatorAnswered.class, this::onCoordinatorAnswered)
                 .onMessage(TenantServerProtocol.SessionEnded.class, this::onSessionEnded)
+                .onMessage(TenantServerProtocol.AskSessions.class, this::onAskSessions)
                 .onMessage(TenantServerProtocol.Timer.class, this::onTimer)
                 .onMessage(TenantServerProtocol.Wake.class, this::onWake)
                 .onMessage(TenantServerProtocol.JobStopped.class, this::onJobStopped)
@@ -464,6 +467,13 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             TenantServerProtocol.SessionEnded ended) {
         sessions.ended(ended.id());
         return advanceIfDraining();
+    }
+
+    private Behavior<TenantServerProtocol.Command> onAskSessions(
+            TenantServerProtocol.AskSessions ask) {
+        ask.replyTo()
+                .tell(new TenantServerProtocol.Sessions(ask.id(), sessions.answer(ask.request())));
+        return this;
     }
 
     private Behavior<TenantServerProtocol.Command> advanceIfDraining() {

@@ -12,6 +12,8 @@ import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.rpc.RpcServices;
+import io.biplane.sqlserver.status.StatusReply;
+import io.biplane.sqlserver.status.StatusRequest;
 
 /**
  * What is said to and by one virtual cluster's SQL server on one node.
@@ -47,6 +49,15 @@ public final class TenantServerProtocol {
     /** Own rows have been read after the request of that number. */
     @TraceName("tenant-server.refreshed")
     public record Refreshed(long id) {}
+
+    /** A request about the server's sessions. */
+    @TraceName("tenant-server.ask-sessions")
+    public record AskSessions(long id, StatusRequest.ToServer request, ActorRef<Sessions> replyTo)
+            implements Command {}
+
+    /** The reply to the request of that number. */
+    @TraceName("tenant-server.sessions")
+    public record Sessions(long id, StatusReply reply) {}
 
     /** Ends the clients' sessions by phases, then the server. */
     @TraceName("tenant-server.drain")

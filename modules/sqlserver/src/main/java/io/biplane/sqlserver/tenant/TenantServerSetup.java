@@ -26,6 +26,7 @@ import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -35,6 +36,7 @@ import java.util.function.Predicate;
  *
  * @param nodes of the cluster, seen from the one they run on
  * @param binary version of the process
+ * @param presets settings that a virtual cluster has unless it sets them
  * @param storage ways to the ranges
  * @param coordinator way to the node's coordinator
  * @param recovery runs the statements on backups
@@ -47,6 +49,7 @@ import java.util.function.Predicate;
 public record TenantServerSetup(
         AddressBook nodes,
         ClusterVersion binary,
+        SortedMap<String, String> presets,
         Storage storage,
         ActorRef<CoordinatorClient.Question> coordinator,
         Function<ControlContext, RecoveryPort> recovery,

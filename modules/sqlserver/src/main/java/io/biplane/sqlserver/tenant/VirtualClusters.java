@@ -23,9 +23,11 @@ import io.biplane.sqlserver.connect.RoutingTable;
 import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.status.StatusReply;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -120,6 +122,11 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     /** Asks whether a server of the virtual cluster exists here, in whatever state. */
     @TraceName("virtual-clusters.ask-server")
     public record AskServer(long id, TenantId tenant, ActorRef<ServerAnswer> replyTo)
+            implements Command {}
+
+    /** Passes a request to a server; without one here, the reply lists no session. */
+    @TraceName("virtual-clusters.ask-sessions")
+    public record AskSessions(TenantId tenant, TenantServerProtocol.AskSessions ask)
             implements Command {}
 
     /** The answer to the question of that number. */
@@ -217,6 +224,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
                 .onMessage(StartAgain.class, this::onStartAgain)
                 .onMessage(Refresh.class, this::onRefresh)
                 .onMessage(AskServer.class, this::onAskServer)
+                .onMessage(AskSessions.class, this::onAskSessions)
                 .onMessage(Crash.class, this::onCrash)
                 .onMessageEquals(DrainTenants.INSTANCE, this::onDrainTenants)
                 .onMessageEquals(DrainSystem.INSTANCE, this::onDrainSystem)
@@ -449,6 +457,19 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     private Behavior<Command> onAskServer(AskServer ask) {
         boolean isUp = entries.containsKey(ask.tenant());
         ask.replyTo().tell(new ServerAnswer(ask.id(), isUp));
+        return this;
+    }
+
+    private Behavior<Command> onAskSessions(AskSessions message) {
+        Entry entry = entries.get(message.tenant());
+        TenantServerProtocol.AskSessions ask = message.ask();
+        if (entry != null) {
+            entry.server.tell(ask);
+        } else {
+            ask.replyTo()
+                    .tell(new TenantServerProtocol.Sessions(
+                            ask.id(), new StatusReply.Sessions(List.of())));
+        }
         return this;
     }
 

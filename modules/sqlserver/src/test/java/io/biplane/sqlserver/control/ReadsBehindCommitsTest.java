@@ -31,6 +31,8 @@ import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.status.StatusReply;
+import io.biplane.sqlserver.status.StatusRequest;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import org.junit.jupiter.api.AfterEach;
@@ -229,6 +231,11 @@ class ReadsBehindCommitsTest {
     }
 
     private static final class Coordinator implements CoordinatorPort {
+        @Override
+        public Promise<StatusReply> status(StatusRequest request) {
+            throw new AssertionError(request);
+        }
+
         @Override
         public Promise<Optional<String>> ask(Request request) {
             return Promise.ready(Optional.empty());

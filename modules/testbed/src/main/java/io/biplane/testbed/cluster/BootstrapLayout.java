@@ -276,6 +276,7 @@ final class BootstrapLayout {
                         .toList(),
                 config.virtualized(),
                 config.policy(),
+                cluster.presets(),
                 new NodeBoot.Kv(
                         config.storage().engine(),
                         config.storage().cacheBytes(),

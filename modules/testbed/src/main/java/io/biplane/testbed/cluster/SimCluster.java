@@ -16,6 +16,7 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.Keyspace;
@@ -30,6 +31,7 @@ import io.biplane.node.files.DiskFolder;
 import io.biplane.node.files.FileService;
 import io.biplane.node.files.LocalFolder;
 import io.biplane.node.files.ObjectStore;
+import io.biplane.node.status.NodeTable;
 import io.biplane.node.supervisor.NodeBoot;
 import io.biplane.node.supervisor.SystemClusterSupervisor;
 import io.biplane.settings.zone.SpanConfig;
@@ -44,6 +46,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -92,6 +96,7 @@ public final class SimCluster {
     private final ClusterAddresses addresses;
 
     private FileService.Places files;
+    private final SortedMap<String, String> presets = new TreeMap<>();
 
     private SimCluster(
             Simulation sim,
@@ -140,6 +145,7 @@ public final class SimCluster {
         addresses.add(cluster);
         sim.trace().onStateChange(cluster.observer::onEvent);
         sim.trace().onStateChange(cluster::onDrained);
+        sim.trace().onRareMeasurement(cluster::onDecommissioned);
         cluster.shown.watch(sim.trace(), cluster::has);
         cluster.readers.watch(sim.trace(), cluster::has);
         cluster.versionOrder.watch(sim.trace(), cluster::has);
@@ -155,6 +161,12 @@ public final class SimCluster {
     private void onProcessEnd(String host) {
         node(host).processEnded();
         observer.id(host).ifPresent(invariants::ended);
+    }
+
+    private void onDecommissioned(String host, Measurement measurement) {
+        if (measurement instanceof NodeTable.Decommissioned left && has(host)) {
+            nodeOf(left.node()).ifPresent(node -> node.location().decommissioned(left.node()));
+        }
     }
 
     private void onDrained(TraceEvent event) {
@@ -306,6 +318,18 @@ public final class SimCluster {
     /** Where replication URIs lead. The clusters of a simulation share it. */
     public ClusterAddresses addresses() {
         return addresses;
+    }
+
+    /**
+     * Gives every virtual cluster a value of an application setting, unless it sets its own. It
+     * applies to processes booted later, and stores no row.
+     */
+    public void preset(String setting, String value) {
+        presets.put(setting, value);
+    }
+
+    SortedMap<String, String> presets() {
+        return new TreeMap<>(presets);
     }
 
     FileService.Places files() {

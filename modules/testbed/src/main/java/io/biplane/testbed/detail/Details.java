@@ -1,6 +1,7 @@
 package io.biplane.testbed.detail;
 
 import io.biplane.testbed.history.HistoryEvent;
+import io.biplane.testbed.metrics.Scrape;
 
 import java.util.List;
 
@@ -12,12 +13,14 @@ import java.util.List;
  *     state come last
  * @param messages every message in a stretch of the run
  * @param explanations why it went as it did
+ * @param scrapes the metrics of the nodes, in order of time
  */
 public record Details(
         List<RawSample> operations,
         List<HistoryEvent> history,
         MessageLog messages,
-        Explanations explanations) {
+        Explanations explanations,
+        List<Scrape> scrapes) {
     /** Of a run of which nothing is known. */
     public static final Details NONE = new Details(List.of(), List.of(), MessageLog.NONE);
 
@@ -26,7 +29,17 @@ public record Details(
         this(operations, history, messages, Explanations.NONE);
     }
 
+    /** Details without metrics. */
+    public Details(
+            List<RawSample> operations,
+            List<HistoryEvent> history,
+            MessageLog messages,
+            Explanations explanations) {
+        this(operations, history, messages, explanations, List.of());
+    }
+
     public Details {
+        scrapes = List.copyOf(scrapes);
         operations = List.copyOf(operations);
         history = List.copyOf(history);
     }

@@ -6,8 +6,10 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.kernel.context.SimulationContext;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.testbed.cluster.SimCluster;
 
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
@@ -17,7 +19,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -26,7 +31,7 @@ import java.util.regex.Pattern;
 
 /**
  * One log file a host: {@code nodes/n1.log}. First column virtual time in seconds since the
- * simulation began, then level, tags {@code [T3,n2]} and text. A line in each says when the
+ * simulation began, then level, tags {@code [T3,main,n2]} and text. A line in each says when the
  * scenario's zero is; faults of links, which are no host's, are in {@code network.log}. Takes log
  * lines of actors and, as lines of their own, their changes of state.
  */
@@ -40,6 +45,8 @@ public final class NodeLogs implements AutoCloseable {
     private static final String NETWORK = "network";
 
     private final Path folder;
+    private final OpenOption ifPresent;
+    private final LogTags tags = new LogTags();
     private final Map<String, BufferedWriter> writers = new TreeMap<>();
     /** Whose thread this was before; a run may be made within another's. */
     private final NodeLogs outer = OF_THREAD.get();
@@ -48,6 +55,12 @@ public final class NodeLogs implements AutoCloseable {
 
     /** Opens them in {@code folder}, which is made if missing. */
     public NodeLogs(Path folder) {
+        this(folder, StandardOpenOption.TRUNCATE_EXISTING);
+    }
+
+    /** @param ifPresent what happens to a file that exists */
+    public NodeLogs(Path folder, OpenOption ifPresent) {
+        this.ifPresent = ifPresent;
         this.folder = folder;
         try {
             Files.createDirectories(folder);
@@ -68,17 +81,36 @@ public final class NodeLogs implements AutoCloseable {
         return LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.");
     }
 
+    /** Tags the lines of these clusters' nodes with their virtual cluster; before they boot. */
+    public void watch(List<SimCluster> clusters) {
+        clusters.forEach(tags::watch);
+    }
+
+    /** Takes what is logged on the calling thread too, to which the simulation has moved. */
+    public void followThread() {
+        OF_THREAD.set(this);
+    }
+
     /** A change of state, as a line. */
     public void change(long simulationNanos, String host, StateChange change) {
         StringBuilder text = new StringBuilder(change.kind());
-        String tag = "";
-        for (StateChange.Field field : change.fields()) {
+        List<StateChange.Field> fields = change.fields();
+        for (StateChange.Field field : fields) {
             text.append(' ').append(field.name()).append('=').append(field.value());
-            if (field.name().equals("tenant") && !field.value().equals("")) {
-                tag = "T" + field.value();
-            }
         }
-        line(host.isEmpty() ? NETWORK : host, simulationNanos, "I", tag, text.toString());
+        String file = host.isEmpty() ? NETWORK : host;
+        line(file, simulationNanos, "I", tags.of(file, fields), text.toString());
+    }
+
+    /** Writes out the lines so far. */
+    public void flush() {
+        try {
+            for (BufferedWriter writer : writers.values()) {
+                writer.flush();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The scenario's zero, from which all other files count, is now. */
@@ -91,7 +123,7 @@ public final class NodeLogs implements AutoCloseable {
         zeroNanos.ifPresent(nanos -> line(host, nanos, "I", "", "scenario zero"));
     }
 
-    private void line(String host, long simulationNanos, String level, String tags, String text) {
+    private void line(String host, long simulationNanos, String level, String given, String text) {
         if (host.isEmpty()) {
             return;
         }
@@ -99,15 +131,21 @@ public final class NodeLogs implements AutoCloseable {
             BufferedWriter writer = writers.get(host);
             if (writer == null) {
                 writer = Files.newBufferedWriter(
-                        folder.resolve(host + ".log"), StandardCharsets.UTF_8);
+                        folder.resolve(host + ".log"),
+                        StandardCharsets.UTF_8,
+                        StandardOpenOption.CREATE,
+                        ifPresent);
                 writers.put(host, writer);
                 tellZero(host);
             }
-            String tag = tags.isEmpty()
-                    ? host
-                    : ("," + tags).endsWith("," + host) ? tags : tags + "," + host;
+            String tag = given.isEmpty() ? tags.of(host, List.of()) : given;
             writer.write(String.format(
-                    Locale.ROOT, "%12.6f %s [%s] %s\n", simulationNanos / 1e9, level, tag, text));
+                    Locale.ROOT,
+                    "%12.6f %s [%s] %s\n",
+                    simulationNanos / 1e9,
+                    level,
+                    tag,
+                    Visible.line(text)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -158,12 +196,17 @@ public final class NodeLogs implements AutoCloseable {
                 return;
             }
             SimulationContext context = SimulationContext.current();
+            String tags = tagsOf(event);
+            String message = event.getFormattedMessage();
+            // For other appenders, the message begins with its tags too.
+            String text =
+                    tags.isEmpty() ? message : message.substring(tags.length() + "[] ".length());
             logs.line(
                     context.hostName(),
                     context.nowNanos(),
                     event.getLevel().toString().substring(0, 1),
-                    tagsOf(event),
-                    ACTOR_UID.matcher(event.getFormattedMessage()).replaceAll("$1]"));
+                    tags,
+                    ACTOR_UID.matcher(text).replaceAll("$1]"));
         }
 
         private static String tagsOf(ILoggingEvent event) {

@@ -1,6 +1,7 @@
 package io.biplane.testbed.files;
 
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.history.HistoryEvent;
 
 import java.nio.file.Path;
@@ -17,6 +18,11 @@ public final class Recording implements AutoCloseable {
     public Recording(Optional<Path> folder) {
         this.files = folder.map(RunFiles::new);
         this.logs = folder.map(own -> new NodeLogs(own.resolve("nodes")));
+    }
+
+    /** Follows these clusters, which are not booted yet. */
+    public void watch(List<SimCluster> clusters) {
+        logs.ifPresent(kept -> kept.watch(clusters));
     }
 
     /** Whether there are files. */

@@ -10,6 +10,7 @@ import io.biplane.kv.codec.KvWire;
 import io.biplane.kvserver.node.KvServerWire;
 import io.biplane.node.files.FileWire;
 import io.biplane.node.join.JoinWire;
+import io.biplane.node.status.StatusWire;
 import io.biplane.node.supervisor.NodeWire;
 import io.biplane.sqlserver.rpc.RpcWire;
 import io.biplane.sqlserver.wire.SqlWire;
@@ -34,6 +35,7 @@ public final class ClusterWire {
                     NodeWire.CODECS,
                     JoinWire.CODECS,
                     FileWire.CODECS,
+                    StatusWire.CODECS,
                     RpcWire.CODECS,
                     SqlWire.CODECS,
                     CLIENTS)

@@ -1,4 +1,4 @@
-package io.biplane.gateway.console;
+package io.biplane.runner.admin;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.sql.session.Row;
@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Rows as text: columns padded to their widest value, a line under the names. */
-final class ResultTable {
+public final class ResultTable {
     private ResultTable() {}
 
-    static String of(StatementResult result) {
+    public static String of(StatementResult result) {
         if (result.error().isPresent()) {
             return result.error().get().toString();
         }
@@ -21,6 +21,14 @@ final class ResultTable {
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(result.columns().stream().map(column -> column.name()).toList());
+        rows.addAll(cells(result));
+        return of(rows) + "\n(" + result.rows().size()
+                + (result.rows().size() == 1 ? " row)" : " rows)");
+    }
+
+    /** The values of a result as text. */
+    public static List<List<String>> cells(StatementResult result) {
+        List<List<String>> rows = new ArrayList<>();
         for (Row row : result.rows()) {
             List<String> texts = new ArrayList<>();
             for (int i = 0; i < row.size(); i++) {
@@ -31,12 +39,11 @@ final class ResultTable {
             }
             rows.add(texts);
         }
-        return of(rows) + "\n(" + result.rows().size()
-                + (result.rows().size() == 1 ? " row)" : " rows)");
+        return rows;
     }
 
     /** A table whose first row is its heading. Control characters are escaped. */
-    static String of(List<List<String>> cells) {
+    public static String of(List<List<String>> cells) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(cells.get(0).stream().map(Visible::line).toList());
         cells.stream().skip(1).forEach(row -> rows.addAll(lines(row)));

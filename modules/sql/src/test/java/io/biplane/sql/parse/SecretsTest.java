@@ -1,0 +1,32 @@
+package io.biplane.sql.parse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretsTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER USER ada WITH PASSWORD 'hunter2'",
+                "ALTER USER ada PASSWORD hunter2",
+                "BACKUP INTO 's3://b/p?AWS_SECRET_ACCESS_KEY=hunter2'",
+                "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2@east'",
+                "set cluster setting enterprise.license to 'hunter2'",
+                "ALTER VIRTUAL CLUSTER ALL SET CLUSTER SETTING server.oidc_authentication.\"client_secret\"='hunter2"
+            })
+    void when_aStatementHoldsASecret_then_itIsRemoved(String sql) {
+        assertThat(Secrets.redact(sql)).doesNotContain("hunter2").startsWith(sql.substring(0, 12));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE cars SET license = 'B-1' WHERE password = 'a'",
+                "SET CLUSTER SETTING cluster.organization = 'a.license = b'"
+            })
+    void when_itHoldsNone_then_itIsUnchanged(String sql) {
+        assertThat(Secrets.redact(sql)).isEqualTo(sql);
+    }
+}
