@@ -30,7 +30,7 @@ public record Acl(String owner, SortedMap<String, PrivilegeSet> grants) {
         return user.isAdmin() || user.inherits(owner);
     }
 
-    /** Whether the user has a privilege. Every statement asks, so this builds nothing. */
+    /** Whether the user has a privilege, itself or by inheritance. */
     public boolean allows(Principal user, ObjectPrivilege privilege) {
         if (isOwnedBy(user)) {
             return true;

@@ -10,6 +10,7 @@ import io.biplane.sql.variable.SessionVariables;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,9 @@ import java.util.function.Function;
  */
 @NullMarked
 final class Authorizer {
+    /** Our choice: enough for the statements of a typical transaction, and quick to search. */
+    private static final int REMEMBERED_MAX = 16;
+
     private final ControlPlane controlPlane;
     private final SessionVariables variables;
     private final StatementBounds bounds;
@@ -33,6 +37,11 @@ final class Authorizer {
 
     /** Empty until a statement needs it, and again after the user has lost a role. */
     private Optional<Principal> cached = Optional.empty();
+
+    /** The latest plans that passed, with the very user and catalog by which they did. */
+    private final List<Allowed> allowed = new ArrayList<>();
+
+    private record Allowed(List<TableUse> uses, Principal user, CatalogSnapshot catalog) {}
 
     Authorizer(
             String user,
@@ -59,8 +68,30 @@ final class Authorizer {
     }
 
     /** Whether the cached roles suffice for a plan. */
+    @SuppressWarnings(
+            "ReferenceEquality") // all three are immutable, and equals would cost more than the
+                                 // check
     boolean allowsAtOnce(List<TableUse> uses, CatalogSnapshot catalog) {
-        return cached.isPresent() && rules(cached.get(), catalog).allows(uses);
+        if (cached.isEmpty()) {
+            return false;
+        }
+        Principal principal = cached.get();
+        for (int i = 0; i < allowed.size(); i++) {
+            Allowed known = allowed.get(i);
+            if (known.uses() == uses && known.user() == principal && known.catalog() == catalog) {
+                return true;
+            }
+        }
+        if (!rules(principal, catalog).allows(uses)) {
+            return false;
+        }
+        // An idle session must not keep many old catalogs alive.
+        if (allowed.size() == REMEMBERED_MAX
+                || (!allowed.isEmpty() && allowed.get(0).catalog() != catalog)) {
+            allowed.clear();
+        }
+        allowed.add(new Allowed(uses, principal, catalog));
+        return true;
     }
 
     /** Applies {@code check}, which may throw 42501, with the user's roles as they are now. */

@@ -36,7 +36,7 @@ import java.util.Optional;
  */
 @NullMarked
 record ObjectRules(Principal user, CatalogSnapshot catalog, String database) {
-    /** Whether {@link #check(List)} passes. Every run of a plan asks, so this builds nothing. */
+    /** Whether {@link #check(List)} passes. */
     boolean allows(List<TableUse> uses) {
         for (TableUse use : uses) {
             TableDescriptor table = current(use);

@@ -122,24 +122,24 @@ final class PlanSource {
     Promise<CompiledPlan> plan(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
         Promise<CompiledPlan> planned = fitting(request, changedCatalog, work);
-        return authorizer.isRoot() || isAllowedAtOnce(planned)
+        return authorizer.isRoot() || (changedCatalog.isEmpty() && isAllowedAtOnce(planned))
                 ? planned
                 : planned.flatMap(compiled -> compiled.uses().isEmpty()
                         ? Promise.ready(compiled)
                         : present(work).flatMap(catalog -> authorizer.check(catalog, compiled)));
     }
 
+    /** A plan that is there at once was made from the leased copy of the catalog. */
     private boolean isAllowedAtOnce(Promise<CompiledPlan> planned) {
-        Optional<CatalogSnapshot> leased = server.catalogCache().leased();
+        Optional<CatalogSnapshot> leased = server.catalogCache().cached();
         return leased.isPresent()
-                && !transaction.hasChangedCatalog()
                 && planned.isComplete()
                 && planned.outcome() instanceof Promise.Success<CompiledPlan> cached
                 && authorizer.allowsAtOnce(cached.value().uses(), leased.get());
     }
 
     /** The catalog whose grants hold now, also in a transaction that reads the past. */
-    Promise<CatalogSnapshot> present(WorkCounters work) {
+    private Promise<CatalogSnapshot> present(WorkCounters work) {
         return transaction.hasChangedCatalog()
                 ? Promise.ready(transaction.changedCatalog().orElseThrow())
                 : catalog(work);
