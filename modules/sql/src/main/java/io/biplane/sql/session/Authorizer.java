@@ -70,7 +70,7 @@ final class Authorizer {
     /** Whether the cached roles suffice for a plan. */
     @SuppressWarnings(
             "ReferenceEquality") // all three are immutable, and equals would cost more than the
-                                 // check
+    // check
     boolean allowsAtOnce(List<TableUse> uses, CatalogSnapshot catalog) {
         if (cached.isEmpty()) {
             return false;

@@ -121,7 +121,7 @@ final class PlanSource {
      */
     Promise<CompiledPlan> plan(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
-        Promise<CompiledPlan> planned = fitting(request, changedCatalog, work);
+        Promise<CompiledPlan> planned = unchecked(request, changedCatalog, work);
         return authorizer.isRoot() || (changedCatalog.isEmpty() && isAllowedAtOnce(planned))
                 ? planned
                 : planned.flatMap(compiled -> compiled.uses().isEmpty()
@@ -145,8 +145,10 @@ final class PlanSource {
                 : catalog(work);
     }
 
-    /** A plan that takes the values as they are sent. */
-    private Promise<CompiledPlan> fitting(
+    /**
+     * A plan that takes the values as they are sent. It must not be run: no privilege is checked.
+     */
+    Promise<CompiledPlan> unchecked(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
         Promise<CompiledPlan> planned = inferring(request, changedCatalog, work);
         // A cached plan that fits is the rule, and whoever asks is quicker with a promise that is

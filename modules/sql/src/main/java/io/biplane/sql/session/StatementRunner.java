@@ -18,6 +18,7 @@ import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.ddl.SchemaStatements;
@@ -163,11 +164,22 @@ final class StatementRunner {
 
     /** The plan of a statement that is not run, by the descriptors of the time that it reads. */
     private Promise<CompiledPlan> plan(PlanSource.Request request, WorkCounters work) {
-        Optional<Timestamp> at = past.ownTime(request.statement());
-        return at.isEmpty()
-                ? plans.plan(request, transaction.changedCatalog(), work)
-                : past.begin(at.get(), work)
-                        .flatMap(then -> plans.plan(request, Optional.of(then.catalog()), work));
+        return ownCatalog(request, work).flatMap(catalog -> plans.plan(request, catalog, work));
+    }
+
+    /**
+     * The same for a description, which needs no privilege: COPY FROM learns its columns by one.
+     */
+    private Promise<CompiledPlan> unchecked(PlanSource.Request request, WorkCounters work) {
+        return ownCatalog(request, work)
+                .flatMap(catalog -> plans.unchecked(request, catalog, work));
+    }
+
+    private Promise<Optional<CatalogSnapshot>> ownCatalog(
+            PlanSource.Request request, WorkCounters work) {
+        return past.ownTime(request.statement())
+                .map(at -> past.begin(at, work).map(then -> Optional.of(then.catalog())))
+                .orElseGet(() -> Promise.ready(transaction.changedCatalog()));
     }
 
     /**
@@ -431,8 +443,9 @@ final class StatementRunner {
         }
         Promise<CompiledPlan> planned = plannable instanceof Statement.Select select
                         && !prepared.parsed().shown().isEmpty()
-                ? withShown(select, prepared, false, work).flatMap(request -> plan(request, work))
-                : plan(request(plannable, prepared), work);
+                ? withShown(select, prepared, false, work)
+                        .flatMap(request -> unchecked(request, work))
+                : unchecked(request(plannable, prepared), work);
         return planned.map(compiled ->
                 new StatementDescription(compiled.plan().parameterTypes(), compiled.columns()));
     }

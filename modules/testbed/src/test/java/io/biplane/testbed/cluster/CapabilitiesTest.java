@@ -23,6 +23,7 @@ class CapabilitiesTest {
             can_admin_relocate_range  | ALTER RANGE @range RELOCATE LEASE TO 2       | "can_admin_relocate_range"
             can_use_nodelocal_storage | BACKUP TABLE t INTO 'nodelocal://1/t'        | to use nodelocal storage
             can_view_node_info        | TABLE crdb_internal.gossip_liveness          | to query cluster node metadata
+            can_view_node_info        | TABLE crdb_internal.gossip_liveness          | to query cluster node metadata
             """;
 
     private TestCluster test;

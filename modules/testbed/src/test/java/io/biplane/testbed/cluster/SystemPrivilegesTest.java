@@ -22,6 +22,8 @@ class SystemPrivilegesTest {
             VIEWCLUSTERSETTING   | SHOW CLUSTER SETTING version
             VIEWCLUSTERSETTING   | SHOW CLUSTER SETTINGS
             VIEWSYSTEMDATA       | SHOW USERS
+            VIEWSYSTEMDATA       | TABLE system.tenants
+            VIEWSYSTEMDATA       | TABLE system.eventlog
             BACKUP               | BACKUP DATABASE shop INTO 's3://bucket/shop'
             BACKUP               | SHOW BACKUPS IN 's3://bucket/shop'
             RESTORE              | RESTORE DATABASE shop FROM LATEST IN 's3://bucket/shop' WITH new_db_name = 'copy'
@@ -61,6 +63,26 @@ class SystemPrivilegesTest {
             assertThat(ada.execute(row[1]).error()).as(row[1]).isEmpty();
             root("REVOKE SYSTEM " + row[0] + " FROM ada");
             assertThat(answer(ada, row[1])).as(row[1]).startsWith("42501").contains(row[0]);
+        });
+    }
+
+    /** These show or reach more, so each has a statement and the answers without and with it. */
+    @Test
+    void when_aPrivilegeWidensAStatement_then_itsAnswerChangesOnlyWhileItIsHeld() {
+        up(TestCluster.V25_4);
+        root("GRANT SYSTEM MANAGEVIRTUALCLUSTER TO ada", "BACKUP INTO 's3://bucket/all'");
+        String cases = """
+                VIEWACTIVITY      | SELECT count(*) FROM [SHOW SESSIONS] | [[1]] | [[2]]
+                VIEWJOB           | SELECT count(*) FROM [SHOW JOBS]     | [[0]] | [[1]]
+                REPLICATIONDEST   | ALTER TENANT main PAUSE REPLICATION  | REPLICATIONDEST system privilege | replication consumer job
+                REPLICATIONSOURCE | ALTER TENANT main SET REPLICATION SOURCE EXPIRATION WINDOW = '1h' | REPLICATIONSOURCE system privilege | []
+                REPLICATION       | ALTER TENANT main SET REPLICATION SOURCE EXPIRATION WINDOW = '1h' | REPLICATIONSOURCE system privilege | []
+                """;
+        cases.lines().map(line -> line.split(" +\\| ")).forEach(row -> {
+            root("GRANT SYSTEM " + row[0] + " TO ada");
+            assertThat(answer(ada, row[1])).as(row[0]).contains(row[3]);
+            root("REVOKE SYSTEM " + row[0] + " FROM ada");
+            assertThat(answer(ada, row[1])).as(row[0]).contains(row[2]);
         });
     }
 
@@ -134,6 +156,11 @@ class SystemPrivilegesTest {
         up(TestCluster.V25_1);
         assertThat(answer(root, "GRANT SYSTEM REPLICATIONDEST TO ada"))
                 .isEqualTo("0LP01 invalid privilege type REPLICATIONDEST for system");
+        String pause = "ALTER VIRTUAL CLUSTER main PAUSE REPLICATION";
+        root("GRANT SYSTEM MANAGEVIRTUALCLUSTER TO ada");
+        assertThat(answer(ada, pause))
+                .isEqualTo("42501 user ada does not have REPLICATION system privilege");
         root("GRANT SYSTEM REPLICATION TO ada");
+        assertThat(answer(ada, pause)).contains("replication consumer job");
     }
 }
