@@ -4,26 +4,42 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** The values of the metrics of one scope. All begin at zero. */
 final class Meters {
-    private static final List<Metric> ALL = List.of(Metric.values());
+    private final Map<Metric, Meter> meters = new EnumMap<>(Metric.class);
 
-    private final Metric.Scope scope;
-    private final long[] values = new long[ALL.size()];
-    private final Map<Metric, long[]> buckets = new EnumMap<>(Metric.class);
+    /** Of a histogram, the value is the sum of its observations. */
+    private static final class Meter {
+        private final long[] buckets;
+        private long value;
+
+        Meter(Metric.Type type) {
+            this.buckets =
+                    new long[type == Metric.Type.HISTOGRAM ? Metric.BUCKET_NANOS.size() + 1 : 0];
+        }
+    }
 
     Meters(Metric.Scope scope) {
-        this.scope = scope;
+        for (Metric metric : Metric.values()) {
+            if (metric.scope() == scope) {
+                meters.put(metric, new Meter(metric.type()));
+            }
+        }
+    }
+
+    private Meter meter(Metric metric) {
+        return Objects.requireNonNull(meters.get(metric), "a metric of another scope");
     }
 
     void add(Metric metric, long amount) {
-        values[metric.ordinal()] += amount;
+        meter(metric).value += amount;
     }
 
     void set(Metric metric, long value) {
-        values[metric.ordinal()] = value;
+        meter(metric).value = value;
     }
 
     void observe(Metric histogram, long nanos) {
@@ -31,25 +47,18 @@ final class Meters {
         while (bucket < Metric.BUCKET_NANOS.size() && nanos > Metric.BUCKET_NANOS.get(bucket)) {
             bucket++;
         }
-        bucketsOf(histogram)[bucket]++;
+        meter(histogram).buckets[bucket]++;
         add(histogram, nanos);
     }
 
-    private long[] bucketsOf(Metric histogram) {
-        return buckets.computeIfAbsent(histogram, any -> new long[Metric.BUCKET_NANOS.size() + 1]);
-    }
-
     List<NodeMetrics.Sample> read(String tenant, Function<Metric, String> names) {
-        return ALL.stream()
-                .filter(metric -> metric.scope() == scope)
-                .map(metric -> new NodeMetrics.Sample(
-                        metric,
-                        names.apply(metric),
+        return meters.entrySet().stream()
+                .map(entry -> new NodeMetrics.Sample(
+                        entry.getKey(),
+                        names.apply(entry.getKey()),
                         tenant,
-                        values[metric.ordinal()],
-                        metric.type() == Metric.Type.HISTOGRAM
-                                ? Arrays.stream(bucketsOf(metric)).boxed().toList()
-                                : List.of()))
+                        entry.getValue().value,
+                        Arrays.stream(entry.getValue().buckets).boxed().toList()))
                 .toList();
     }
 }

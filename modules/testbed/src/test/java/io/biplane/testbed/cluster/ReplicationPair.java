@@ -11,6 +11,7 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sql.types.Null;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
+import io.biplane.testbed.metrics.MetricRegistry;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.math.BigDecimal;
@@ -41,6 +42,7 @@ final class ReplicationPair implements AutoCloseable {
             .build();
 
     final SimClusters clusters;
+    final MetricRegistry standbyMetrics;
     final List<TraceEvent.StateChanged> changes = new ArrayList<>();
     private final List<ReplicationMeasurement> measurements = new ArrayList<>();
 
@@ -56,6 +58,7 @@ final class ReplicationPair implements AutoCloseable {
             }
         });
         clusters = SimClusters.create(sim, List.of(primary.named("east"), standby.named("west")));
+        standbyMetrics = MetricRegistry.watch(clusters.named("west"));
         clusters.boot();
         assertThat(clusters.runUntilReady(60 * SECOND)).isTrue();
     }
