@@ -121,32 +121,34 @@ final class PlanSource {
      */
     Promise<CompiledPlan> plan(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
-        Promise<CompiledPlan> planned = fitting(request, changedCatalog, work);
-        return authorizer.isRoot() || isAllowedAtOnce(planned)
+        Promise<CompiledPlan> planned = unchecked(request, changedCatalog, work);
+        return authorizer.isRoot() || (changedCatalog.isEmpty() && isAllowedAtOnce(planned))
                 ? planned
                 : planned.flatMap(compiled -> compiled.uses().isEmpty()
                         ? Promise.ready(compiled)
                         : present(work).flatMap(catalog -> authorizer.check(catalog, compiled)));
     }
 
+    /** A plan that is there at once was made from the leased copy of the catalog. */
     private boolean isAllowedAtOnce(Promise<CompiledPlan> planned) {
-        Optional<CatalogSnapshot> leased = server.catalogCache().leased();
+        Optional<CatalogSnapshot> leased = server.catalogCache().cached();
         return leased.isPresent()
-                && !transaction.hasChangedCatalog()
                 && planned.isComplete()
                 && planned.outcome() instanceof Promise.Success<CompiledPlan> cached
                 && authorizer.allowsAtOnce(cached.value().uses(), leased.get());
     }
 
     /** The catalog whose grants hold now, also in a transaction that reads the past. */
-    Promise<CatalogSnapshot> present(WorkCounters work) {
+    private Promise<CatalogSnapshot> present(WorkCounters work) {
         return transaction.hasChangedCatalog()
                 ? Promise.ready(transaction.changedCatalog().orElseThrow())
                 : catalog(work);
     }
 
-    /** A plan that takes the values as they are sent. */
-    private Promise<CompiledPlan> fitting(
+    /**
+     * A plan that takes the values as they are sent. It must not be run: no privilege is checked.
+     */
+    Promise<CompiledPlan> unchecked(
             Request request, Optional<CatalogSnapshot> changedCatalog, WorkCounters work) {
         Promise<CompiledPlan> planned = inferring(request, changedCatalog, work);
         // A cached plan that fits is the rule, and whoever asks is quicker with a promise that is

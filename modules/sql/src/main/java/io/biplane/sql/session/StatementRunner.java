@@ -14,9 +14,11 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
+import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.ddl.SchemaStatements;
@@ -135,12 +137,21 @@ final class StatementRunner {
                     .flatMap(request -> queries.run(request, parameters, work))
                     .flatMap(ids -> runner.run(jobs, ids, work));
         }
+        if (statement instanceof StatusStatement.Cancel cancel) {
+            StatusRunner runner = new StatusRunner(controlPlane.status(), bounds);
+            return queries.run(request(cancel.ids(), prepared), parameters, work)
+                    .flatMap(ids -> runner.cancel(cancel, ids, work));
+        }
         if (!parameters.isEmpty()) {
             throw new SqlException(
                     SqlState.UNDEFINED_PARAMETER, "this statement takes no arguments");
         }
         if (statement instanceof RecoveryStatement recovery) {
             return recovery(recovery, work);
+        }
+        if (statement instanceof StatusStatement.AlterNodes alter) {
+            checkAlone("ALTER NODE");
+            return new StatusRunner(controlPlane.status(), bounds).alter(alter, work);
         }
         if (statement instanceof Statement.Begin begin) {
             return begin(begin, work);
@@ -153,11 +164,22 @@ final class StatementRunner {
 
     /** The plan of a statement that is not run, by the descriptors of the time that it reads. */
     private Promise<CompiledPlan> plan(PlanSource.Request request, WorkCounters work) {
-        Optional<Timestamp> at = past.ownTime(request.statement());
-        return at.isEmpty()
-                ? plans.plan(request, transaction.changedCatalog(), work)
-                : past.begin(at.get(), work)
-                        .flatMap(then -> plans.plan(request, Optional.of(then.catalog()), work));
+        return ownCatalog(request, work).flatMap(catalog -> plans.plan(request, catalog, work));
+    }
+
+    /**
+     * The same for a description, which needs no privilege: COPY FROM learns its columns by one.
+     */
+    private Promise<CompiledPlan> unchecked(PlanSource.Request request, WorkCounters work) {
+        return ownCatalog(request, work)
+                .flatMap(catalog -> plans.unchecked(request, catalog, work));
+    }
+
+    private Promise<Optional<CatalogSnapshot>> ownCatalog(
+            PlanSource.Request request, WorkCounters work) {
+        return past.ownTime(request.statement())
+                .map(at -> past.begin(at, work).map(then -> Optional.of(then.catalog())))
+                .orElseGet(() -> Promise.ready(transaction.changedCatalog()));
     }
 
     /**
@@ -226,6 +248,7 @@ final class StatementRunner {
                 variables.textSettings(),
                 prepared.parsed().statement() instanceof Statement.Explain
                                 || prepared.parsed().statement() instanceof JobStatement
+                                || prepared.parsed().statement() instanceof StatusStatement
                                 || statement instanceof Statement.SplitPoints
                         ? List.of()
                         : prepared.description().columns(),
@@ -407,13 +430,22 @@ final class StatementRunner {
                     .map(compiled -> new StatementDescription(
                             compiled.plan().parameterTypes(), JobStatementRunner.columns(jobs)));
         }
+        if (statement instanceof StatusStatement.Cancel cancel) {
+            return plans.plan(request(cancel.ids(), prepared), transaction.changedCatalog(), work)
+                    .map(compiled ->
+                            new StatementDescription(compiled.plan().parameterTypes(), List.of()));
+        }
+        if (statement instanceof StatusStatement.AlterNodes alter) {
+            return Promise.ready(new StatementDescription(List.of(), StatusRunner.columns(alter)));
+        }
         if (!(statement instanceof Statement.Plannable plannable)) {
             return Promise.ready(StatementDescription.EMPTY);
         }
         Promise<CompiledPlan> planned = plannable instanceof Statement.Select select
                         && !prepared.parsed().shown().isEmpty()
-                ? withShown(select, prepared, false, work).flatMap(request -> plan(request, work))
-                : plan(request(plannable, prepared), work);
+                ? withShown(select, prepared, false, work)
+                        .flatMap(request -> unchecked(request, work))
+                : unchecked(request(plannable, prepared), work);
         return planned.map(compiled ->
                 new StatementDescription(compiled.plan().parameterTypes(), compiled.columns()));
     }
