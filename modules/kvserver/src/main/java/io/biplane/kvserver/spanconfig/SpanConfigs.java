@@ -1,11 +1,15 @@
 package io.biplane.kvserver.spanconfig;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.keys.TenantKeys;
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
 
@@ -24,10 +28,19 @@ import java.util.TreeMap;
  *
  * @param defaults also supplies the fields that a record does not set
  * @param byStart the records
+ * @param isCoalesced if false, each record of an application virtual cluster starts a range
  */
-public record SpanConfigs(SpanConfig defaults, NavigableMap<Key, SpanConfig> byStart) {
+public record SpanConfigs(
+        SpanConfig defaults, NavigableMap<Key, SpanConfig> byStart, boolean isCoalesced) {
+    private static final Setting<Boolean> COALESCING = Setting.bool(
+            "spanconfig.range_coalescing.application.enabled", SettingScope.SYSTEM_ONLY);
+
     public SpanConfigs {
         byStart = Collections.unmodifiableNavigableMap(new TreeMap<>(byStart));
+    }
+
+    public SpanConfigs(SpanConfig defaults, NavigableMap<Key, SpanConfig> byStart) {
+        this(defaults, byStart, true);
     }
 
     /** @param records all rows of {@link SpanConfigKeys#ALL} */
@@ -38,6 +51,17 @@ public record SpanConfigs(SpanConfig defaults, NavigableMap<Key, SpanConfig> byS
                     SpanConfigKeys.start(row.key()), defaults.with(ZoneConfig.read(row.value())));
         }
         return new SpanConfigs(defaults, byStart);
+    }
+
+    /** The same records under the system's settings; this object if they change nothing. */
+    public SpanConfigs under(SettingsSnapshot settings) {
+        boolean isEnabled = COALESCING.in(settings);
+        return isEnabled == isCoalesced ? this : new SpanConfigs(defaults, byStart, isEnabled);
+    }
+
+    /** Whether a virtual cluster's neighbouring spans with equal configurations share a range. */
+    public boolean coalesces(TenantId tenant) {
+        return isCoalesced || tenant.isSystem();
     }
 
     public SpanConfig at(Key key) {
@@ -55,12 +79,16 @@ public record SpanConfigs(SpanConfig defaults, NavigableMap<Key, SpanConfig> byS
                 : defaults;
     }
 
-    /** Whether a range is to start at the key, because the configuration changes there. */
+    /**
+     * Whether a range is to start at the key: its record differs from the one before, or is not
+     * coalesced.
+     */
     public boolean isBorder(Key key) {
         SpanConfig config = byStart.get(key);
         return config != null
                 && TenantKeys.isSplittable(key)
-                && !config.equals(applied(byStart.lowerEntry(key), key));
+                && !(coalesces(TenantKeys.owner(key))
+                        && config.equals(applied(byStart.lowerEntry(key), key)));
     }
 
     /** The first key at which a range with this span has to be split. */

@@ -109,8 +109,10 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
     private void onRead(BatchReply reply, List<Refresh> served) {
         isReading = false;
         if (reply instanceof BatchReply.Ok ok) {
-            listener.tell(ControlRows.system(ok.responses()));
-            spanConfigs.onRead(ok.responses().get(ok.responses().size() - 1), ok.at());
+            ControlState state = ControlRows.system(ok.responses());
+            listener.tell(state);
+            spanConfigs.onRead(
+                    ok.responses().get(ok.responses().size() - 1), ok.at(), state.systemSettings());
             served.forEach(refresh -> refresh.replyTo().tell(new Refreshed(refresh.id())));
             if (!waiting.isEmpty()) {
                 read();

@@ -277,7 +277,12 @@ final class NodeParts {
                 new TenantServerSetup.Limits(
                         boot.policy(),
                         (tenant, capability) -> TenantAuthorizer.refusal(
-                                tenant, capability, kv.tenants().current())),
+                                tenant, capability, kv.tenants().current()),
+                        tenant -> kv.views()
+                                .spanConfigs()
+                                .current()
+                                .map(configs -> configs.coalesces(tenant))
+                                .orElse(true)),
                 new TenantServerSetup.Rpc(
                         seat.cluster(),
                         boot.remoteAccess(),

@@ -6,6 +6,7 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.config.NodeView;
 import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
+import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.settings.zone.SpanConfig;
 
 import org.jspecify.annotations.NullMarked;
@@ -35,10 +36,14 @@ final class SpanConfigPoll {
                 .orElseGet(() -> new KvRequest.Scan(SpanConfigKeys.ALL, Integer.MAX_VALUE, false));
     }
 
-    void onRead(KvResponse response, Timestamp at) {
+    void onRead(KvResponse response, Timestamp at, SettingsSnapshot settings) {
         validAt = Optional.of(at);
         if (response instanceof KvResponse.Rows records) {
-            view.set(Optional.of(SpanConfigs.of(defaults, records.rows())));
+            view.set(Optional.of(SpanConfigs.of(defaults, records.rows()).under(settings)));
+        } else {
+            view.current()
+                    .filter(known -> known.under(settings).isCoalesced() != known.isCoalesced())
+                    .ifPresent(known -> view.set(Optional.of(known.under(settings))));
         }
     }
 

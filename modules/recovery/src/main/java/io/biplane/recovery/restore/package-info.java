@@ -8,7 +8,7 @@
  * cluster's time. The descriptors are published in the transaction that marks the job as succeeded.
  * A restored virtual cluster is published by its row in {@code system.tenants} instead.
  *
- * <p>Left out: splitting and scattering, since a transaction must stay within one range.
+ * <p>Left out: splitting and scattering of the restored tables.
  *
  * <p>Thread and time: the session's actor, then the job's.
  *

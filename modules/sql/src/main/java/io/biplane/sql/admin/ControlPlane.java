@@ -1,6 +1,5 @@
 package io.biplane.sql.admin;
 
-import io.biplane.base.key.Span;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
@@ -134,11 +133,6 @@ public interface ControlPlane {
 
     default DroppedData droppedData() {
         return DroppedData.KEPT;
-    }
-
-    /** Whether {@code span} lies in one range. By default it does. */
-    default Promise<Boolean> isInOneRange(Span span) {
-        return Promise.ready(true);
     }
 
     /** Throws 42501 if the session may not change tables. By default it may. */

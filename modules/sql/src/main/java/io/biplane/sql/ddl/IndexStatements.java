@@ -5,7 +5,6 @@ import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -71,16 +70,7 @@ final class IndexStatements {
             TableDescriptor changed = IndexDefinitions.add(
                     table, create.index(), looks.isEmpty(), session.settings());
             IndexDescriptor added = changed.indexes().get(changed.indexes().size() - 1);
-            // A table of this transaction has no splits but those of a scenario's layout.
-            Promise<Boolean> fits = made.contains(table.id())
-                    ? Promise.ready(true)
-                    : session.isInOneRange().apply(table);
-            return fits.flatMap(isInOneRange -> isInOneRange
-                            ? change(transaction, table, changed, "CREATE INDEX")
-                            : Promise.failed(SqlError.unsupported(
-                                    "CREATE INDEX on a table in several ranges",
-                                    "A row and its index entries must share a range. Create a new table with the index.",
-                                    0)))
+            return change(transaction, table, changed, "CREATE INDEX")
                     .then(tag -> isHalfDone(changed, added, true));
         });
     }

@@ -1,14 +1,12 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.admin.DroppedData;
-import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -21,7 +19,6 @@ import java.util.function.Supplier;
  * @param searchPath the schemas of {@code search_path} that exist
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
- * @param isInOneRange whether a table and all its indexes share a range
  * @param dropped clears the rows of dropped tables later
  */
 @NullMarked
@@ -32,5 +29,4 @@ public record SchemaSession(
         boolean isSafeUpdates,
         List<String> searchPath,
         Supplier<Promise<?>> leaseWait,
-        Function<TableDescriptor, Promise<Boolean>> isInOneRange,
         DroppedData dropped) {}

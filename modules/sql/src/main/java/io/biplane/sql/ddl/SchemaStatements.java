@@ -30,9 +30,9 @@ import java.util.function.Function;
 /**
  * Runs statements on tables themselves. State: what the last change was.
  *
- * <p>Indexes are made while a table is empty. Its rows lie in other ranges than its descriptor, and
- * a transaction writes to one range alone, reads included: so a statement on its own looks for rows
- * apart, and its caller once more when all servers keep the index ({@link #isHalfDone}).
+ * <p>Indexes are made while a table is empty. A server that has not seen the index may still write
+ * rows, so a statement on its own looks for rows twice: before the change, and when all servers
+ * keep the index ({@link #isHalfDone}).
  */
 public final class SchemaStatements {
     /** A result as a table. */

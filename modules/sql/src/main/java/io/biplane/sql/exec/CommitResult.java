@@ -21,6 +21,6 @@ public sealed interface CommitResult {
     /** A guarded key holds something else: the catalog of this server is stale. */
     record GuardFailed(Key key) implements CommitResult {}
 
-    /** Not possible, for example writes in several ranges; a retry would end the same way. */
+    /** Not possible, for example writes beyond the lock budget; a retry would end the same way. */
     record Refused(SqlError error) implements CommitResult {}
 }

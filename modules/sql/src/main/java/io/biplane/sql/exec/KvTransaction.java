@@ -18,8 +18,7 @@ import java.util.Optional;
  * (buffered puts and inserts appear in order, buffered deletes hide). Writes are buffered until
  * {@link #commit}, which validates that nothing read (keys, and spans including the gaps in them)
  * has changed since, that no inserted key exists, that all guards hold, and applies the writes
- * atomically. For now an adapter may refuse writes that fall into more than one range by
- * {@link CommitResult.Refused} with 0A000.
+ * atomically.
  *
  * <p><b>Calls.</b> {@code (get | scan | put | insert | delete | guard)* (commit | rollback)}.
  * Several reads may be outstanding; no call but {@link #giveUp} follows commit or rollback.

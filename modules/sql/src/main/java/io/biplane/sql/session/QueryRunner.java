@@ -7,7 +7,6 @@ import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.change.ChangeExecutor;
 import io.biplane.sql.change.ReadTables;
@@ -307,25 +306,8 @@ final class QueryRunner {
                 && plan.action() instanceof PhysicalPlan.Insert insert) {
             return ChangeExecutor.duplicate(insert.table(), exists.key());
         }
-        if (result instanceof CommitResult.Refused refused
-                && refused.error().state() == SqlState.FEATURE_NOT_SUPPORTED
-                && plan.action() instanceof PhysicalPlan.Change change
-                && !change.table().secondary().isEmpty()) {
-            return refused.error().detail(ranges(change.table()));
-        }
         return TransactionScope.error(result)
                 .orElseThrow(() -> new InvariantViolation("no error in " + result));
-    }
-
-    /** Why a write of one row may be one to several ranges. */
-    private static String ranges(StoredTable table) {
-        StringBuilder names = new StringBuilder();
-        table.secondary()
-                .forEach(index -> names.append(names.isEmpty() ? "\"" : ", \"")
-                        .append(index.name())
-                        .append('"'));
-        return "A row of \"" + table.descriptor().name() + "\" has entries in " + names
-                + ", too, and all of them have to lie in one range with it.";
     }
 
     private Promise<StatementResult> retryOrFail(Run run, Attempt attempt, SqlError error) {

@@ -171,13 +171,6 @@ final class RangeRunner {
 
     private Promise<List<Object[]>> split(Statement.SplitPoints points, Scope scope) {
         StoredIndex index = index(points.relation(), scope);
-        if (!index.table().indexes().isEmpty()) {
-            throw SqlError.unsupported(
-                            "a split of a table with secondary indexes",
-                            "A row and its index entries must share a range. Split only tables without them.",
-                            0)
-                    .toException();
-        }
         KeyLabels labels = labels(scope);
         long nowNanos = server.environment().nowMicros() * 1_000;
         return pointsOf(index, points, scope).flatMap(found -> {

@@ -27,7 +27,6 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.pgcatalog.SystemCatalog;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
-import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.List;
@@ -86,9 +85,6 @@ final class SchemaRunner {
                 variables.isOn("sql_safe_updates"),
                 SystemCatalog.searchPath(view),
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
-                table -> bounds.cancellation()
-                        .orCancelled(controlPlane.isInOneRange(
-                                KeyEncoding.tableSpan(server.tenantPrefix(), table.id()))),
                 controlPlane.droppedData());
     }
 

@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.control;
 
-import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.DroppedData;
@@ -131,11 +130,6 @@ public final class NodeControlPlane
     @Override
     public DroppedData droppedData() {
         return new GcJobs(context);
-    }
-
-    @Override
-    public Promise<Boolean> isInOneRange(Span span) {
-        return context.ranges().descriptors(span).map(ranges -> ranges.size() == 1);
     }
 
     @Override

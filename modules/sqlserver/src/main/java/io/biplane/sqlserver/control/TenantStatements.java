@@ -2,7 +2,6 @@ package io.biplane.sqlserver.control;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.key.Key;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
@@ -25,7 +24,6 @@ import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantCapabilities;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.TenantReplication;
-import io.biplane.sqlserver.record.UserRecord;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -91,9 +89,8 @@ final class TenantStatements {
     }
 
     /**
-     * The new virtual cluster's span is split off first, then its own rows are written; its row in
-     * {@code system.tenants} makes it exist. A crash in between leaves splits and rows that the
-     * next attempt repeats.
+     * The new virtual cluster's span is split off first. One transaction then writes its row in
+     * {@code system.tenants} and its own rows. A crash in between leaves only the splits.
      */
     static Promise<ControlReply> create(
             ControlContext context, ControlStatement.CreateVirtualCluster statement) {
@@ -110,8 +107,6 @@ final class TenantStatements {
             ControlContext context, TenantId id, ControlStatement.CreateVirtualCluster statement) {
         return TenantData.splitOff(context, id)
                 .flatMap(done -> Transactions.run(
-                        context.kv(), transaction -> addOwnRowsIfFree(context, transaction, id)))
-                .flatMap(done -> Transactions.run(
                         context.kv(),
                         transaction -> insertIfFree(context, transaction, id, statement)))
                 .flatMap(isNew -> isNew
@@ -119,25 +114,7 @@ final class TenantStatements {
                         : create(context, statement));
     }
 
-    /**
-     * The rows are read before the id is seen free: what its owner writes later fails this commit.
-     */
-    private static Promise<?> addOwnRowsIfFree(
-            ControlContext context, KvTransaction transaction, TenantId id) {
-        List<Key> own = List.of(
-                SystemTables.setting(id, SettingNames.VERSION),
-                SystemTables.user(id, UserRecord.ROOT));
-        return transaction
-                .get(own)
-                .flatMap(read -> Transactions.run(context.kv(), Transactions::tenants))
-                .then(tenants -> {
-                    if (tenants.stream().noneMatch(row -> row.id().equals(id))) {
-                        addOwnRows(transaction, id, context.server().storageVersion());
-                    }
-                });
-    }
-
-    /** Inserts the row; false when somebody took the id meanwhile. */
+    /** Buffers all rows; false when somebody took the id meanwhile. */
     private static Promise<Boolean> insertIfFree(
             ControlContext context,
             KvTransaction transaction,
@@ -146,6 +123,8 @@ final class TenantStatements {
         return Transactions.tenants(transaction)
                 .flatMap(tenants -> admit(context, tenants, statement).equals(Optional.of(id))
                         ? insert(transaction, tenants, id, statement, DataState.READY)
+                                .then(row -> addOwnRows(
+                                        transaction, id, context.server().storageVersion()))
                                 .map(row -> true)
                         : Promise.ready(false));
     }

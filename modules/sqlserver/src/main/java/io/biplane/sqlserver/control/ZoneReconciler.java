@@ -23,9 +23,8 @@ import java.util.function.Supplier;
  * Keeps a virtual cluster's span config records equal to what its zones and tables say. Source:
  * CockroachDB's span config reconciliation job.
  *
- * <p>Zones and records lie in different ranges, so no transaction writes both. Every SQL server
- * therefore compares them when its poll shows a change, and at its start. A virtual cluster that
- * never had a zone causes no traffic.
+ * <p>Every SQL server compares zones and records when its poll shows a change, and at its start. A
+ * virtual cluster that never had a zone causes no traffic while ranges are coalesced.
  *
  * <p>The records are read before the zones, and written only if they are unchanged. So a slow
  * server cannot undo the write of a faster one. It can still write a state that was reverted
@@ -45,7 +44,9 @@ public final class ZoneReconciler {
     private boolean isRunning;
 
     private record Inputs(
-            SortedMap<ZonePort.ZoneId, ZoneConfig> zones, SortedMap<Key, Long> descriptors) {}
+            SortedMap<ZonePort.ZoneId, ZoneConfig> zones,
+            SortedMap<Key, Long> descriptors,
+            boolean isCoalesced) {}
 
     /** @param context of the SQL server itself */
     public ZoneReconciler(ControlContext context) {
@@ -56,30 +57,37 @@ public final class ZoneReconciler {
      * The server has read its rows.
      *
      * @param descriptors their versions, by key
+     * @param isCoalesced whether tables and indexes with equal zones share a range
      */
     public void onPoll(
-            SortedMap<ZonePort.ZoneId, ZoneConfig> zones, SortedMap<Key, Long> descriptors) {
-        if (zones.isEmpty() || isRunning) {
+            SortedMap<ZonePort.ZoneId, ZoneConfig> zones,
+            SortedMap<Key, Long> descriptors,
+            boolean isCoalesced) {
+        if ((zones.isEmpty() && isCoalesced) || isRunning) {
             return;
         }
-        Optional<Inputs> inputs = Optional.of(new Inputs(zones, descriptors));
+        Optional<Inputs> inputs = Optional.of(new Inputs(zones, descriptors, isCoalesced));
         if (inputs.equals(reconciled) && ++pollsSince < POLLS_MAX) {
             return;
         }
         isRunning = true;
         pollsSince = 0;
-        Transactions.run(context.kv(), this::reconcile).onComplete(outcome -> {
-            isRunning = false;
-            reconciled = outcome instanceof Promise.Success<?> ? inputs : Optional.empty();
-        });
+        Transactions.run(context.kv(), transaction -> reconcile(transaction, isCoalesced))
+                .onComplete(outcome -> {
+                    isRunning = false;
+                    reconciled = outcome instanceof Promise.Success<?> ? inputs : Optional.empty();
+                });
     }
 
-    private Promise<Boolean> reconcile(KvTransaction transaction) {
+    private Promise<Boolean> reconcile(KvTransaction transaction, boolean isCoalesced) {
         TenantId tenant = context.server().tenant();
         return reconcile(
                 transaction,
                 tenant,
-                () -> new ZoneStatements(context).tree().map(tree -> tree.records(tenant)));
+                () -> new ZoneStatements(context)
+                        .tree()
+                        .map(tree ->
+                                isCoalesced ? tree.records(tenant) : tree.recordPerIndex(tenant)));
     }
 
     /**

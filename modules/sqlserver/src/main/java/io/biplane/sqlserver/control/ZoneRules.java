@@ -18,7 +18,6 @@ import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -107,18 +106,6 @@ final class ZoneRules {
         defaults.with(after.resolved(zone)).constraints().stream()
                 .filter(conjunction -> !applied.contains(conjunction))
                 .forEach(conjunction -> checkTogether(conjunction, server));
-        // An index that was created after the zone of the primary index follows the rows.
-        List<ZoneId> earlier = before.separatedIndexes(defaults);
-        List<ZoneId> separated = new ArrayList<>(after.separatedIndexes(defaults));
-        separated.removeIf(index -> earlier.contains(index) && !after.zones().containsKey(index));
-        if (!separated.isEmpty()) {
-            throw SqlError.unsupported(
-                            "a zone that separates " + after.target(separated.get(0))
-                                    + " from its rows",
-                            "A row and its index entries must share a range. Configure the zone of the table.",
-                            0)
-                    .toException();
-        }
     }
 
     /** A prohibition may name a locality that gets its first node later. */

@@ -105,7 +105,7 @@ final class CopyInPhase implements Conversation.Phase {
         return session.call(SessionCall.Batch.END)
                 .flatMap(reply -> reply.result()
                         .error()
-                        .map(error -> fail(CopyRows.explained(error)))
+                        .map(this::fail)
                         .orElseGet(() -> owner.complete("COPY " + rows.count())));
     }
 

@@ -7,7 +7,6 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.protocol.SessionCall;
 import io.biplane.sql.session.PreparedStatements;
 import io.biplane.sql.session.ResultColumn;
-import io.biplane.sql.session.SessionState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 
@@ -79,27 +78,11 @@ final class CopyRows {
             PreparedStatements.Prepared statement, List<List<Object>> rows) {
         List<Object> values = new ArrayList<>();
         rows.forEach(values::addAll);
-        boolean isAlone = session.state() == SessionState.IDLE;
         return session.call(new SessionCall.RunPrepared(statement, values)).flatMap(reply -> {
             Optional<SqlError> error = reply.result().error();
-            boolean isOverRanges = error.filter(
-                            wrong -> wrong.state() == SqlState.FEATURE_NOT_SUPPORTED)
-                    .isPresent();
-            if (isAlone && isOverRanges && rows.size() > 1) {
-                return halves(rows);
-            }
             count += error.isPresent() ? 0 : rows.size();
             return Promise.ready(error);
         });
-    }
-
-    /** Rows of several ranges, not meant as one transaction, are written by halves. */
-    private Promise<Optional<SqlError>> halves(List<List<Object>> rows) {
-        int half = rows.size() / 2;
-        return insert(rows.subList(0, half))
-                .flatMap(error -> error.isPresent()
-                        ? Promise.ready(error)
-                        : insert(rows.subList(half, rows.size())));
     }
 
     private String statement(int rowCount) {
@@ -118,13 +101,6 @@ final class CopyRows {
             text.append(')');
         }
         return text.toString();
-    }
-
-    /** What a commit over several ranges is refused with says how it can be had. */
-    static SqlError explained(SqlError error) {
-        return error.state() == SqlState.FEATURE_NOT_SUPPORTED
-                ? error.hint("Set copy_from_atomic_enabled = off to have rows committed by range.")
-                : error;
     }
 
     /** The client gave up. */

@@ -293,7 +293,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             registry.peers().instances(rows.instances());
             onRowsRead(waiters);
             if (!state.isStarting() && !state.isLeaving()) {
-                zones.onPoll(rows.zones(), rows.descriptors());
+                zones.onPoll(
+                        rows.zones(),
+                        rows.descriptors(),
+                        setup.limits().isCoalesced().test(state.tenant()));
                 startDue(polled);
             }
         } else {

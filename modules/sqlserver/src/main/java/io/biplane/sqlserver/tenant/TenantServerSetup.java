@@ -69,9 +69,12 @@ public record TenantServerSetup(
     /**
      * @param refusal the kv-server's reason to deny a virtual cluster a capability; empty if it has
      *     it
+     * @param isCoalesced whether a virtual cluster's tables and indexes may share a range
      */
     public record Limits(
-            TenantPolicy policy, BiFunction<TenantId, Capability, Optional<String>> refusal) {}
+            TenantPolicy policy,
+            BiFunction<TenantId, Capability, Optional<String>> refusal,
+            Predicate<TenantId> isCoalesced) {}
 
     /** Where they run. */
     NodeId node() {

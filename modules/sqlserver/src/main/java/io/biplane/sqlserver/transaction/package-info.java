@@ -7,12 +7,11 @@
  * buffers writes, tracks reads and commits in one batch.
  *
  * <p>How a transaction is serializable: all its reads are of one instant; at commit one batch,
- * atomic in its range, checks that nothing read has changed since that instant and applies the
- * writes. A single statement of one key lets the leaseholder choose the instant and needs no check
- * at all.
+ * which is atomic over ranges, checks that nothing read has changed since that instant and applies
+ * the writes. A single statement of one key lets the leaseholder choose the instant and needs no
+ * check at all.
  *
- * <p>Leaves out: writes and checked reads in several ranges (0A000 for now), locks, pushes;
- * retries, which are SQL's.
+ * <p>Leaves out: retries, which are SQL's.
  *
  * <p>Invariants: each promise completes once, in the session's actor; a batch that writes keeps one
  * {@code TxnId} however often it is sent, and writes to tables only before the lease on their

@@ -5,7 +5,6 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
-import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.admin.ZonePort.ZoneId;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -15,10 +14,8 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.KeyEncoding;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -106,33 +103,9 @@ public final class ZoneTree {
         return zones.containsKey(zone) ? inherited.with(zones.get(zone)) : inherited;
     }
 
-    /**
-     * The object's own zone, or the one that it follows. An index without a zone follows the rows,
-     * also when it was created after the zone of the primary index.
-     */
+    /** The object's own zone, or the one that it follows. */
     public ZoneId nearest(ZoneId zone) {
-        if (zones.containsKey(zone)) {
-            return zone;
-        }
-        return nearest(
-                zone.index() > KeyEncoding.PRIMARY_INDEX_ID
-                        ? rowsOf(zone.object())
-                        : parent(zone).orElseThrow());
-    }
-
-    /** The secondary indexes whose configuration differs from that of their rows. */
-    public List<ZoneId> separatedIndexes(SpanConfig defaults) {
-        List<ZoneId> separated = new ArrayList<>();
-        for (TableDescriptor table : catalog.tables()) {
-            for (IndexDescriptor index : table.indexes()) {
-                ZoneId zone = new ZoneId(table.id(), index.id());
-                if (!defaults.with(resolved(zone))
-                        .equals(defaults.with(resolved(rowsOf(table.id()))))) {
-                    separated.add(zone);
-                }
-            }
-        }
-        return separated;
+        return zones.containsKey(zone) ? zone : nearest(parent(zone).orElseThrow());
     }
 
     /**
@@ -147,11 +120,24 @@ public final class ZoneTree {
     }
 
     /**
-     * The span config records, by the first key that they apply to. Neighbouring tables with equal
-     * zones share one, so that they stay in one range; ids of cleared tables go with the table
-     * before them.
+     * The span config records, by the first key that they apply to. Neighbours with equal zones
+     * share one.
      */
     public SortedMap<Key, ZoneConfig> records(TenantId tenant) {
+        TreeMap<Key, ZoneConfig> records = new TreeMap<>();
+        recordPerIndex(tenant).forEach((start, config) -> {
+            if (records.isEmpty() || !records.lastEntry().getValue().equals(config)) {
+                records.put(start, config);
+            }
+        });
+        return records;
+    }
+
+    /**
+     * A record for each table and secondary index. Ids of cleared tables and dropped indexes go
+     * with the record before them.
+     */
+    public SortedMap<Key, ZoneConfig> recordPerIndex(TenantId tenant) {
         ZoneConfig fallback = resolved(ZoneId.DEFAULT);
         TreeMap<Key, ZoneConfig> starts = new TreeMap<>();
         starts.put(span(tenant).start(), fallback);
@@ -161,6 +147,11 @@ public final class ZoneTree {
         ZoneConfig tail = fallback;
         for (TableDescriptor table : catalog.tables()) {
             starts.put(TenantKeys.table(tenant, table.id()), resolved(rowsOf(table.id())));
+            for (IndexDescriptor index : table.indexes()) {
+                starts.put(
+                        TenantKeys.index(tenant, table.id(), index.id()),
+                        resolved(new ZoneId(table.id(), index.id())));
+            }
             nextId = table.id() + 1;
             tail = resolved(ZoneId.of(table.databaseId()));
         }
@@ -170,13 +161,7 @@ public final class ZoneTree {
             nextId = Math.max(nextId, row.getKey().object() + 1);
         }
         starts.put(TenantKeys.table(tenant, nextId), tail);
-        TreeMap<Key, ZoneConfig> records = new TreeMap<>();
-        starts.forEach((start, config) -> {
-            if (records.isEmpty() || !records.lastEntry().getValue().equals(config)) {
-                records.put(start, config);
-            }
-        });
-        return records;
+        return starts;
     }
 
     /** The object as it is written after ALTER. */

@@ -5,9 +5,6 @@
  * <p>Entry type: {@link io.biplane.sqlserver.zone.ZoneTree}. An index inherits from its table, a
  * table from its database, and a database from {@code RANGE default}.
  *
- * <p>Invariant: all indexes of a table get one span config, because a row and its index entries
- * must share a range.
- *
  * <p>Left out: partitions, and zones of the system's ranges.
  *
  * <p>Thread and time: immutable values and pure functions. The statements and the reconciler are in

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
-import io.biplane.sql.error.SqlError;
 import io.biplane.sql.session.ResultColumn;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
@@ -176,7 +175,6 @@ class RangeStatementsTest {
 
     @Test
     void when_inputIsBad_then_theErrorNamesTheCauseAndNothingIsChanged() {
-        rows("CREATE TABLE indexed (k INT8 PRIMARY KEY, v INT8, INDEX by_v (v))");
         rows("ALTER TABLE t SPLIT AT VALUES (100)");
         List<String> before = rows("SHOW RANGES");
         String table = """
@@ -193,9 +191,6 @@ class RangeStatementsTest {
                 ALTER TABLE nope SPLIT AT VALUES (1)       => 42P01
                 ALTER INDEX t@nope SPLIT AT VALUES (1)     => 42704 index "nope" does not exist
                 ALTER TABLE pg_class SPLIT AT VALUES (1)   => 42809
-                ALTER TABLE indexed SPLIT AT VALUES (1)    => 0A000 a split of a table with secondary indexes
-                ALTER INDEX by_v SPLIT AT VALUES (1)       => 0A000 a split of a table with secondary indexes
-                CREATE INDEX ON t (v)                      => 0A000 CREATE INDEX on a table in several ranges
                 ALTER TABLE t ADD COLUMN split INT8        => 0A000 ALTER TABLE is not supported
                 SHOW RANGES FROM DATABASE nope             => 3D000
                 SHOW RANGES FROM TABLE t WITH KEYS         => 42601 syntax error at or near "KEYS"
@@ -227,7 +222,7 @@ class RangeStatementsTest {
     }
 
     @Test
-    void when_aTableIsSplit_then_onlyWritesAcrossABorderAreRefused() {
+    void when_aTableIsSplit_then_statementsReadAndWriteAcrossItsRanges() {
         rows("INSERT INTO t SELECT g, g FROM generate_series(1, 30) AS g");
         rows("ALTER TABLE t SPLIT AT VALUES (11), (21)");
 
@@ -237,20 +232,39 @@ class RangeStatementsTest {
         assertThat(rows("UPDATE t SET v = 0 WHERE k >= 11 AND k < 21 RETURNING k"))
                 .hasSize(10);
         rows("INSERT INTO t VALUES (31, 0), (32, 0)");
-        for (String across : List.of(
-                "INSERT INTO t VALUES (0, 0), (40, 0)",
-                "DELETE FROM t",
-                "UPDATE t SET v = 0 WHERE v = 5")) {
-            SqlError error = test.sql("main", across).error().orElseThrow();
-            assertThat(error.code()).as(across).isEqualTo("0A000");
-            assertThat(error.hint()).asString().contains("SHOW RANGES");
-        }
-        assertThat(rows("SELECT count(*), sum(v) FROM t")).containsExactly("32 | 310");
+        rows("INSERT INTO t VALUES (0, 1), (40, 1)");
+        rows("UPDATE t SET v = 0 WHERE v = 5 OR v = 25");
+        assertThat(rows("SELECT count(*), sum(v) FROM t")).containsExactly("34 | 282");
+        assertThat(rows("DELETE FROM t RETURNING k")).hasSize(34);
+        assertThat(rows("SELECT count(*) FROM t")).containsExactly("0");
+    }
 
+    @Test
+    void when_rowsAndIndexEntriesAreInDifferentRanges_then_theyChangeTogether() {
+        rows("ALTER TABLE t SPLIT AT VALUES (10)");
+        rows("CREATE UNIQUE INDEX by_v ON t (v)");
+        rows("ALTER TABLE t SPLIT AT VALUES (20)");
+        assertThat(rows("ALTER INDEX by_v SPLIT AT VALUES (0), (100)", "pretty"))
+                .containsExactly("/0", "/100");
+        assertThat(rows("SHOW RANGES FROM TABLE t")).hasSize(5);
+
+        rows("INSERT INTO t VALUES (1, 200), (15, 50), (25, 60)");
+        assertThat(test.error("main", "INSERT INTO t VALUES (2, 1), (26, 200)"))
+                .startsWith("23505");
+        rows("UPDATE t SET v = 150 WHERE k = 15");
+
+        assertThat(rows("SELECT k FROM t WHERE v > 0 ORDER BY v")).containsExactly("25", "15", "1");
+        assertThat(rows("SELECT k FROM t ORDER BY k")).containsExactly("1", "15", "25");
+    }
+
+    @Test
+    void when_aSplitTableIsReplaced_then_theNewOneTakesAnIndexAndRows() {
+        rows("ALTER TABLE t SPLIT AT VALUES (11), (21)");
         rows("DROP TABLE t");
         rows("CREATE TABLE t (k INT8 PRIMARY KEY, v INT8)");
         rows("CREATE INDEX ON t (v)");
         rows("INSERT INTO t VALUES (1, 1), (30, 30)");
+        assertThat(rows("SELECT k FROM t WHERE v = 30")).containsExactly("30");
     }
 
     @Test

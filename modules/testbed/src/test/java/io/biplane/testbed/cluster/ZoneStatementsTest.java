@@ -241,6 +241,40 @@ class ZoneStatementsTest {
     }
 
     @Test
+    void when_anIndexHasItsOwnZone_then_itLivesApartFromItsRows() {
+        up();
+        main(
+                "CREATE TABLE i (k INT8 PRIMARY KEY, v INT8, INDEX by_v (v))",
+                "ALTER TABLE i" + EAST,
+                "ALTER INDEX i@by_v" + WEST);
+        test.runFor(10);
+
+        assertThat(ranges("i", "replicas")).containsExactly("{1,2,3}", "{4,5,6}");
+        main("INSERT INTO i VALUES (1, 2)");
+        assertThat(column("main", "SELECT k FROM i WHERE v = 2", "k")).containsExactly("1");
+    }
+
+    @Test
+    void when_coalescingIsOff_then_eachTableAndIndexGetsItsOwnRange() {
+        up();
+        main("CREATE TABLE i (k INT8 PRIMARY KEY, v INT8, INDEX by_v (v))");
+        test.runFor(3);
+        assertThat(ranges("i", "range_id")).isEqualTo(ranges("t", "range_id"));
+
+        test.rows(
+                "system",
+                "SET CLUSTER SETTING spanconfig.tenant_coalesce_adjacent.enabled = false");
+        test.runFor(5);
+        main("CREATE TABLE later (k INT8 PRIMARY KEY)", "CREATE INDEX ON t (v)");
+        test.runFor(5);
+
+        assertThat(Stream.of("t", "i", "later")
+                        .flatMap(table -> ranges(table, "range_id").stream()))
+                .hasSize(5)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void when_inputIsBad_then_theErrorNamesTheCauseAndNothingChanges() {
         up();
         main(
@@ -271,9 +305,6 @@ class ZoneStatementsTest {
                 ALTER RANGE default CONFIGURE ZONE DISCARD             | 23514 cannot remove default zone
                 ALTER RANGE meta ZONE num_replicas = 3                 | 0A000 RANGE meta
                 ALTER RANGE other ZONE num_replicas = 3                | 42704 not a built-in zone
-                ALTER INDEX i@by_v ZONE gc.ttlseconds = 5              | 0A000 separates INDEX defaultdb.public.i@by_v
-                ALTER INDEX i@i_pkey ZONE gc.ttlseconds = 5            | 0A000 separates INDEX defaultdb.public.i@by_v
-                ALTER TABLE i ZONE num_replicas = 5                    | 0A000 separates INDEX defaultdb.public.i@by_v
                 ALTER TABLE absent ZONE num_replicas = 3               | 42P01 absent
                 ALTER DATABASE absent ZONE num_replicas = 3            | 3D000 absent
                 ALTER DATABASE system ZONE num_replicas = 3            | 0A000 system
