@@ -2,7 +2,7 @@
 scenario: random faults on both sides, and a failover at a random time
 description: >-
   Run it with many seeds. Short timers put many checkpoints into a short run. Whatever happens, the standby equals the source at the failover time,
-  and each session's writes arrive as a prefix.
+  each session's writes arrive as a prefix, and a bank whose transfers span ranges keeps its total.
 
 clusters:
   east:
@@ -25,7 +25,7 @@ streams:
 
 load:
   kv: { cluster: east, workload: kv, clients: 3, rate: 12/s, read_percent: 0, keys: 50 }
-  bank: { cluster: east, workload: bank, clients: 1, rate: 3/s, accounts: 10 }
+  bank: { cluster: east, workload: bank, clients: 2, rate: 5/s, accounts: 10 }
 
 timeline:
   - { every: 12s..25s, between: [1s, 35s], kill: east.any_node, for: 1s..5s }
@@ -42,4 +42,5 @@ horizon: 75s
 
 expect:
   always: [bank_total(bank)]
+  sometimes: [event(txn.staged)]
   during switch: { duration: < 60s }

@@ -8,6 +8,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.observe.RunRecorder;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Answers whether a state that a step waits for holds now. */
 final class Conditions {
@@ -26,10 +27,23 @@ final class Conditions {
         world.streams().watch().onStatus(listener);
     }
 
+    /** Calls a listener whenever a transaction is staged, until it returns false. */
+    void onStaging(BooleanSupplier listener) {
+        world.stagings().onStaging(listener);
+    }
+
     /** Whether a step's condition holds now. */
     boolean holds(String step, Condition condition) {
         if (condition instanceof Condition.Event event) {
             return recorder.countSinceZero(event.kind()) > 0;
+        }
+        if (condition instanceof Condition.Staged staged) {
+            String table =
+                    staged.table().virtualCluster() + "." + staged.table().table() + "/";
+            return world.stagings()
+                    .range()
+                    .filter(range -> targets.nameOf(range).startsWith(table))
+                    .isPresent();
         }
         if (condition instanceof Condition.Finalized finalized) {
             SimCluster cluster = world.clusters().of(finalized.virtualCluster());

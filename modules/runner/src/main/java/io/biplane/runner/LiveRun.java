@@ -53,6 +53,7 @@ public final class LiveRun implements AutoCloseable {
                 world.clusters(),
                 world.loads()::gatewayOf,
                 world::coordinator,
+                world.stagings()::gateway,
                 simulation()::random);
         this.executor = new VerbExecutor(world, new Waiting(simulation()), targets);
     }

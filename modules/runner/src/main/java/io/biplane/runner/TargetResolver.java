@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +47,7 @@ final class TargetResolver {
     private final SimClusters clusters;
     private final UnaryOperator<String> gatewayOf;
     private final Function<String, Optional<String>> coordinatorOf;
+    private final Supplier<Optional<String>> stagedGateway;
     /** Streams of random numbers by name. */
     private final Function<String, SimRandom> streams;
 
@@ -57,6 +59,7 @@ final class TargetResolver {
      *
      * @param gatewayOf node of a client's session by the client's name; empty text when unknown
      * @param coordinatorOf node that runs a job, as {@code coordinator(…)} names it
+     * @param stagedGateway gateway of the transaction that was staged at this instant
      * @param streams random numbers by the stream's name
      */
     TargetResolver(
@@ -64,7 +67,9 @@ final class TargetResolver {
             SimClusters clusters,
             UnaryOperator<String> gatewayOf,
             Function<String, Optional<String>> coordinatorOf,
+            Supplier<Optional<String>> stagedGateway,
             Function<String, SimRandom> streams) {
+        this.stagedGateway = stagedGateway;
         this.coordinatorOf = coordinatorOf;
         this.scenario = scenario;
         this.clusters = clusters;
@@ -276,6 +281,9 @@ final class TargetResolver {
         if (target instanceof Target.Gateway gateway) {
             String node = gatewayOf.apply(gateway.load() + "-" + gateway.clientNumber());
             return node.isEmpty() ? List.of() : List.of(node);
+        }
+        if (target instanceof Target.StagedGateway) {
+            return stagedGateway.get().stream().toList();
         }
         if (target instanceof Target.Coordinator coordinator) {
             return coordinatorOf.apply(coordinator.job()).stream().toList();

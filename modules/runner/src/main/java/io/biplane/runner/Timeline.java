@@ -7,6 +7,7 @@ import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.budget.ClusterHealth.Lack;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -196,6 +197,9 @@ final class Timeline {
             if (state.step.trigger() instanceof StepTrigger.At at) {
                 state.triggered = true;
                 simulation.at(zeroNanos + at.atNanos(), () -> fire(state));
+            } else if (state.step.trigger() instanceof StepTrigger.When when
+                    && when.condition() instanceof Condition.Staged) {
+                conditions.onStaging(() -> stillWaits(state));
             } else {
                 polls |= state.step.trigger() instanceof StepTrigger.When;
             }
@@ -349,16 +353,21 @@ final class Timeline {
     private boolean fireWhatHolds() {
         boolean waiting = false;
         for (StepState state : steps) {
-            if (!state.triggered && state.step.trigger() instanceof StepTrigger.When when) {
-                if (conditions.holds(state.step.id(), when.condition())) {
-                    state.triggered = true;
-                    simulation.after(when.delayNanos(), () -> fire(state));
-                } else {
-                    waiting = true;
-                }
-            }
+            waiting |= stillWaits(state);
         }
         return waiting;
+    }
+
+    /** Fires the step if its condition holds, and returns whether it still waits for it. */
+    private boolean stillWaits(StepState state) {
+        if (state.triggered || !(state.step.trigger() instanceof StepTrigger.When when)) {
+            return false;
+        }
+        if (conditions.holds(state.step.id(), when.condition())) {
+            state.triggered = true;
+            simulation.after(when.delayNanos(), () -> fire(state));
+        }
+        return !state.triggered;
     }
 
     private void fire(StepState state) {

@@ -2,6 +2,7 @@ package io.biplane.runner;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Int8Span;
 import io.biplane.node.supervisor.EngineKind;
 import io.biplane.runner.own.OwnClass;
 import io.biplane.scenario.model.Arrivals;
@@ -49,6 +50,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the language's model means to the test bed: clusters and loads. */
 public final class Translation {
@@ -313,6 +315,7 @@ public final class Translation {
                     virtualCluster.name(),
                     tables(scenario, spec, virtualCluster.name()),
                     virtualCluster.ranges(),
+                    splitSpans(scenario, scenario.fullName(spec, virtualCluster.name())),
                     Optional.of(virtualCluster.version()),
                     assignments(virtualCluster.settings())));
         }
@@ -351,6 +354,12 @@ public final class Translation {
         return spec.virtualized() || scenario.loads().isEmpty() ? Math.max(1, loads) : loads;
     }
 
+    private static List<Int8Span> splitSpans(Scenario scenario, String virtualCluster) {
+        return loadsOf(scenario, virtualCluster)
+                .map(load -> load.workload().splitSpan())
+                .toList();
+    }
+
     /** Those of whole tables first: one range's own nodes go before its table's. */
     private static List<RangePin> pins(Scenario scenario, ClusterSpec spec) {
         return spec.storage().pins().stream()
@@ -380,10 +389,12 @@ public final class Translation {
 
     /** In the order of their ids. Each load has a table of its own, called as it is. */
     static List<String> tablesOf(Scenario scenario, String virtualCluster) {
+        return loadsOf(scenario, virtualCluster).map(LoadSpec::name).toList();
+    }
+
+    private static Stream<LoadSpec> loadsOf(Scenario scenario, String virtualCluster) {
         return inOrderOfTables(scenario).stream()
-                .filter(load -> load.virtualCluster().equals(virtualCluster))
-                .map(LoadSpec::name)
-                .toList();
+                .filter(load -> load.virtualCluster().equals(virtualCluster));
     }
 
     private static List<SettingAssignment> assignments(List<SettingSpec> settings) {

@@ -331,6 +331,7 @@ final class VariantRun implements AutoCloseable {
                 world.clusters(),
                 loads::gatewayOf,
                 world::coordinator,
+                world.stagings()::gateway,
                 simulation()::random);
     }
 

@@ -16,6 +16,7 @@ import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -237,6 +238,13 @@ final class VerbExecutor {
                             || !sides.isEmpty()
                             || step.verb().sides().isEmpty()
                             || world.simulation().nowNanos() >= deadline;
+                },
+                look -> {
+                    if (step.verb().sides().stream()
+                            .flatMap(List::stream)
+                            .anyMatch(Target.StagedGateway.class::isInstance)) {
+                        world.stagings().onStaging(look);
+                    }
                 },
                 () -> {
                     if (isOver) {

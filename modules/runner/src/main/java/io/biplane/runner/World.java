@@ -40,6 +40,7 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.ZoneConformance;
 import io.biplane.testbed.invariant.EffectiveSettings;
 import io.biplane.testbed.invariant.TenantIsolation;
+import io.biplane.testbed.observe.StagingWatch;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;
@@ -86,6 +87,7 @@ final class World {
 
     private final Loads loads;
     private final JobWatch jobs;
+    private final StagingWatch stagings;
     private final Rehearsal streams;
 
     /** Present if the scenario asks for {@code restores_equal}. */
@@ -141,6 +143,7 @@ final class World {
         clusters.objectStore().latency(store.latency());
         clusters.objectStore().bandwidth(store.bytesPerSecond());
         this.jobs = new JobWatch(simulation);
+        this.stagings = new StagingWatch(simulation, clusters);
         this.restores = scenario.expectations().always().stream()
                 .filter(check -> check.kind() == Check.Kind.RESTORES_EQUAL)
                 .findFirst()
@@ -430,6 +433,10 @@ final class World {
         return Target.Coordinator.JOB_TYPES.contains(job)
                 ? jobs.coordinator(job.toUpperCase(Locale.ROOT))
                 : streams.watch().leg(job).flatMap(leg -> jobs.coordinator(leg.job()));
+    }
+
+    StagingWatch stagings() {
+        return stagings;
     }
 
     JobWatch jobs() {

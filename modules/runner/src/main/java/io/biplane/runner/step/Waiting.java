@@ -42,6 +42,24 @@ public final class Waiting {
     }
 
     /**
+     * The same for a condition that may hold for an instant only.
+     *
+     * @param signal calls its argument at such instants, until that returns false
+     */
+    public void until(BooleanSupplier condition, Consumer<BooleanSupplier> signal, Runnable then) {
+        boolean[] isDone = {false};
+        BooleanSupplier stillWaits = () -> {
+            if (!isDone[0] && condition.getAsBoolean()) {
+                isDone[0] = true;
+                then.run();
+            }
+            return !isDone[0];
+        };
+        signal.accept(stillWaits);
+        until(() -> !stillWaits.getAsBoolean(), () -> {});
+    }
+
+    /**
      * The same for what several may wait for: of those whose conditions hold, who came first goes
      * first. One whose condition does not hold keeps nobody waiting but those of its kind.
      *

@@ -74,6 +74,7 @@ final class FixedTimes {
     private static boolean mayBeWaitedFor(Target target) {
         return target instanceof Target.OfRange
                 || target instanceof Target.Gateway
+                || target instanceof Target.StagedGateway
                 || target instanceof Target.Coordinator
                 || target instanceof Target.Group group
                         && group.kind() == Target.GroupKind.LIVENESS_QUORUM;

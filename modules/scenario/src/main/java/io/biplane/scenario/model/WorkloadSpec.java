@@ -1,6 +1,7 @@
 package io.biplane.scenario.model;
 
 import io.biplane.base.key.Int8Keys;
+import io.biplane.base.key.Int8Span;
 import io.biplane.base.random.Latency;
 
 import java.util.List;
@@ -16,6 +17,11 @@ public sealed interface WorkloadSpec {
 
     /** The primary keys that its rows may have; none where only a class of the user's knows. */
     LongStream primaryKeys();
+
+    /** The keys over which its table is split in advance. */
+    default Int8Span splitSpan() {
+        return Int8Span.ALL;
+    }
 
     /** Whether a class of the user's says what the clients do. */
     default boolean isOwn() {
@@ -76,6 +82,11 @@ public sealed interface WorkloadSpec {
         public LongStream primaryKeys() {
             return LongStream.range(0, accounts);
         }
+
+        @Override
+        public Int8Span splitSpan() {
+            return new Int8Span(0, accounts - 1L);
+        }
     }
 
     /**
@@ -97,7 +108,14 @@ public sealed interface WorkloadSpec {
         public LongStream primaryKeys() {
             return IntStream.range(0, rows)
                     .mapToLong(row ->
-                            hasIndex ? Int8Keys.inLastRange(row) : Int8Keys.spaced(row, rows));
+                            hasIndex ? Int8Keys.consecutive(row) : Int8Keys.spaced(row, rows));
+        }
+
+        @Override
+        public Int8Span splitSpan() {
+            return hasIndex
+                    ? new Int8Span(Int8Keys.consecutive(0), Int8Keys.consecutive(rows - 1))
+                    : Int8Span.ALL;
         }
     }
 
@@ -119,6 +137,12 @@ public sealed interface WorkloadSpec {
         @Override
         public LongStream primaryKeys() {
             return Int8Keys.aroundZero(lists);
+        }
+
+        @Override
+        public Int8Span splitSpan() {
+            return new Int8Span(
+                    primaryKeys().min().orElseThrow(), primaryKeys().max().orElseThrow());
         }
 
         @Override

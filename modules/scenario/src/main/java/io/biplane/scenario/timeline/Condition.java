@@ -49,6 +49,14 @@ public sealed interface Condition {
         }
     }
 
+    /** A transaction whose record is in that table is being staged: {@code staged(main.bank)}. */
+    record Staged(RangeRef.OfTable table, SourcePosition position) implements Condition {
+        @Override
+        public String toString() {
+            return "staged(" + table.virtualCluster() + "." + table.table() + ")";
+        }
+    }
+
     /** A stream has entered a phase: {@code dr.initial_scan}. */
     record OfStream(String stream, StreamPhase phase, SourcePosition position)
             implements Condition {

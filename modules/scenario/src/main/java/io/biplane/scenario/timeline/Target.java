@@ -67,6 +67,14 @@ public sealed interface Target {
         }
     }
 
+    /** The gateway of a transaction, at the instant of its staging: {@code gateway(staged)}. */
+    record StagedGateway(SourcePosition position) implements Target {
+        @Override
+        public String toString() {
+            return "gateway(staged)";
+        }
+    }
+
     /**
      * The node that runs a job: {@code coordinator(backup)}, {@code coordinator(dr)}.
      *

@@ -4,7 +4,7 @@ import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.key.Int8Keys;
+import io.biplane.base.key.Int8Span;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.address.Locality;
@@ -137,7 +137,7 @@ final class BootstrapLayout {
     }
 
     /** Where a table lies. */
-    private record Place(Key prefix, long tableId) {
+    private record Place(Key prefix, long tableId, Int8Span split) {
         Span span() {
             return KeyEncoding.tableSpan(prefix, tableId);
         }
@@ -146,8 +146,7 @@ final class BootstrapLayout {
         Key startOf(int range, int ranges) {
             return range == 0
                     ? KeyEncoding.tablePrefix(prefix, tableId)
-                    : KeyEncoding.int8PrimaryKey(
-                            prefix, tableId, Int8Keys.splitPoint(range, ranges));
+                    : KeyEncoding.int8PrimaryKey(prefix, tableId, split.splitPoint(range, ranges));
         }
     }
 
@@ -163,12 +162,15 @@ final class BootstrapLayout {
             if (candidate.name().equals(virtualCluster)) {
                 id = candidate.tables() == 0 ? FIRST_UNMADE_TABLE_ID + i : id;
                 return config.virtualized()
-                        ? new Place(KeyEncoding.tenantPrefix(tenant(i).value()), id)
-                        : new Place(Key.MIN, id);
+                        ? new Place(
+                                KeyEncoding.tenantPrefix(tenant(i).value()),
+                                id,
+                                candidate.splitSpan(table))
+                        : new Place(Key.MIN, id, candidate.splitSpan(table));
             }
             id += config.virtualized() ? 0 : candidate.tables();
         }
-        return new Place(Key.MIN, id);
+        return new Place(Key.MIN, id, Int8Span.ALL);
     }
 
     private static TenantId tenant(int index) {

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * (Kingsbury and Alvaro, Elle, VLDB 2020). Ours reads spans of lists as well, and writes after it:
  * a list that is not there yet is empty, so that a phantom shows.
  *
- * <p>Half of the lists have keys below zero. Where the table has an even number of ranges they lie
- * in two of them; a transaction that writes keeps to one half, as one that writes has to.
+ * <p>Half of the lists have keys below zero, so that each generation spans ranges if the table is
+ * split.
  *
  * <p>Each read has a whole list, so a history would grow with the square of its time. As in Elle,
  * lists are retired: each client goes on to the next generation of them, farther from zero, after
@@ -112,12 +112,11 @@ public final class AppendWorkload implements Workload {
         List<Integer> kinds = IntStream.range(0, length)
                 .mapToObj(statement -> random.nextInt(100))
                 .toList();
-        boolean writes = kinds.stream().anyMatch(kind -> kind < APPEND_PERCENT);
         // Clients of a closed load go each at its own pace, and would never meet again.
         long round = options.isClosed ? madeCount++ / options.clients : number;
         long generation = round / options.generationLength();
         lastGeneration = Math.max(lastGeneration, generation);
-        List<Long> keys = writes ? half(keys(generation), random) : keys(generation);
+        List<Long> keys = keys(generation);
         List<Action> actions = new ArrayList<>();
         for (int kind : kinds) {
             // People count from 1, as in 'only: 3/17'.
@@ -190,11 +189,6 @@ public final class AppendWorkload implements Workload {
                 .map(key -> key + generation * (key < 0 ? -below : options.lists - below))
                 .boxed()
                 .toList();
-    }
-
-    private List<Long> half(List<Long> keys, SimRandom random) {
-        boolean isBelow = random.nextInt(2) == 0 && options.lists > 1;
-        return keys.stream().filter(key -> key < 0 == isBelow).toList();
     }
 
     private Action append(long key, String element) {

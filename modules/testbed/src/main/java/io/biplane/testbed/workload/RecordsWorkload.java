@@ -15,10 +15,6 @@ import java.util.List;
  * <p>Every written value is unique, and the label beside it follows from it: so a checker can tell
  * which write a read saw, and whether its columns belong together. Clients want the same few keys,
  * so that of several who insert one only one can succeed.
- *
- * <p>A row and its index entries have to lie in one range, and so has all that a transaction
- * touches. With an index, all rows therefore lie in the table's last range; without, they are
- * spread evenly over all, and a transaction keeps to one row.
  */
 public final class RecordsWorkload implements Workload {
     /** Distinct labels. Our choice: few, so that several rows have the same. */
@@ -107,7 +103,7 @@ public final class RecordsWorkload implements Workload {
     /** The key of that number, from 0. */
     long keyOf(int number) {
         return options.hasIndex
-                ? Int8Keys.inLastRange(number)
+                ? Int8Keys.consecutive(number)
                 : Int8Keys.spaced(number, options.rows);
     }
 
@@ -154,9 +150,7 @@ public final class RecordsWorkload implements Workload {
         if (way < 60) {
             return update(keyOf(key), value);
         }
-        return way < 80
-                ? delete(keyOf(key))
-                : replace(keyOf(key), keyOf(options.hasIndex ? other - 1 : key), value);
+        return way < 80 ? delete(keyOf(key)) : replace(keyOf(key), keyOf(other - 1), value);
     }
 
     @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.key.Int8Keys;
+import io.biplane.base.key.Int8Span;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.TenantKeys;
@@ -14,6 +14,7 @@ import io.biplane.kvserver.bootstrap.RangeSeed;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** How a new cluster is laid out. */
 class BootstrapLayoutTest {
@@ -22,17 +23,27 @@ class BootstrapLayoutTest {
 
     @Test
     void when_aTableIsSplit_then_itsPartsAreEqualShares() {
-        assertThat(Int8Keys.splitPoint(1, 2)).isZero();
-        assertThat(Int8Keys.splitPoint(1, 4)).isEqualTo(Long.MIN_VALUE / 2);
-        assertThat(Int8Keys.splitPoint(3, 4)).isEqualTo(1L << 62);
+        assertThat(Int8Span.ALL.splitPoint(1, 2)).isZero();
+        assertThat(Int8Span.ALL.splitPoint(1, 4)).isEqualTo(Long.MIN_VALUE / 2);
+        assertThat(Int8Span.ALL.splitPoint(3, 4)).isEqualTo(1L << 62);
         long before = Long.MIN_VALUE;
         for (int i = 1; i < 20; i++) {
-            long point = Int8Keys.splitPoint(i, 20);
+            long point = Int8Span.ALL.splitPoint(i, 20);
             // 2^64 / 20 in unsigned arithmetic, rounded either way.
             assertThat(point - before)
                     .isBetween(922_337_203_685_477_580L, 922_337_203_685_477_581L);
             before = point;
         }
+    }
+
+    @Test
+    void when_aLoadHasFewKeys_then_itsTableIsSplitAmongThem() {
+        assertThat(IntStream.range(1, 4).mapToLong(i -> new Int8Span(0, 99).splitPoint(i, 4)))
+                .containsExactly(25L, 50L, 75L);
+        assertThat(IntStream.range(1, 4).mapToLong(i -> new Int8Span(0, 1).splitPoint(i, 4)))
+                .containsExactly(1L, 2L, 3L);
+        assertThat(new Int8Span(0, 99).rangeOf(-5, 4)).isEqualTo(1);
+        assertThat(new Int8Span(0, 99).rangeOf(500, 4)).isEqualTo(4);
     }
 
     @Test

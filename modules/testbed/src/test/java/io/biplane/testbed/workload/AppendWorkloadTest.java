@@ -31,11 +31,10 @@ class AppendWorkloadTest {
                 .stream().map(step -> (List<?>) step).collect(Collectors.toList());
     }
 
-    /** One that writes to several ranges is refused (0A000), and below zero is another range. */
     @Test
-    void a_transaction_that_appends_keeps_to_one_side_of_zero() {
+    void a_transaction_that_appends_may_use_both_sides_of_zero() {
         TreeSet<Long> lists = new TreeSet<>();
-        TreeSet<Long> sidesOfReads = new TreeSet<>();
+        TreeSet<Integer> sideCounts = new TreeSet<>();
         for (int number = 0; number < 500; number++) {
             List<List<?>> steps = steps(workload.next(0, number, random));
             TreeSet<Long> sides = steps.stream()
@@ -43,13 +42,11 @@ class AppendWorkloadTest {
                     .collect(Collectors.toCollection(TreeSet::new));
             steps.forEach(step -> lists.add((Long) step.get(1)));
             if (steps.stream().anyMatch(step -> step.get(0).equals("append"))) {
-                assertThat(sides).hasSize(1);
-            } else if (sides.size() == 2) {
-                sidesOfReads.addAll(sides);
+                sideCounts.add(sides.size());
             }
         }
         assertThat(lists).containsExactly(-3L, -2L, -1L, 1L, 2L, 3L);
-        assertThat(sidesOfReads).containsExactly(-1L, 1L);
+        assertThat(sideCounts).containsExactly(1, 2);
     }
 
     @ParameterizedTest

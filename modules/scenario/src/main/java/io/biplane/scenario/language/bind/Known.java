@@ -1,6 +1,5 @@
 package io.biplane.scenario.language.bind;
 
-import io.biplane.base.key.Int8Keys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.model.ClusterSpec;
@@ -426,20 +425,11 @@ record Known(
         return mayBeOwn ? Integer.MAX_VALUE : rangeCounts.of(table.virtualCluster(), table.table());
     }
 
-    /** A table that a step splits. */
-    RangeRef.OfTable splitTable(RangeRef.OfTable written, SourcePosition position) {
+    /** A whole table. */
+    RangeRef.OfTable wholeTable(RangeRef.OfTable written, SourcePosition position) {
         RangeRef.OfTable table = new RangeRef.OfTable(
                 virtualCluster(written.virtualCluster(), position), written.table(), 1);
         checkTable(table, false, position);
-        loads.stream()
-                .filter(load -> load.name().equals(table.table()))
-                .map(LoadSpec::workload)
-                .filter(workload -> !(workload instanceof WorkloadSpec.Kv) && !workload.isOwn())
-                .forEach(
-                        workload -> context.note(
-                                position,
-                                "transactions of load '" + table.table()
-                                        + "' that cross a new range border fail with 0A000; a kv load has none"));
         return table;
     }
 
@@ -499,13 +489,14 @@ record Known(
         if (!isNumbered && highest > ranges) {
             return new RangeRef.OfTable(table.virtualCluster(), table.table(), 1, false);
         }
-        if (workload.isOwn() || Int8Keys.anyIn(workload.primaryKeys(), table.index(), ranges)) {
+        if (workload.isOwn()
+                || workload.splitSpan().anyIn(workload.primaryKeys(), table.index(), ranges)) {
             return table;
         }
         RangeRef.OfTable first = new RangeRef.OfTable(
                 table.virtualCluster(),
                 table.table(),
-                Int8Keys.rangeOf(workload.primaryKeys().min().orElseThrow(), ranges));
+                workload.splitSpan().rangeOf(workload.primaryKeys().min().orElseThrow(), ranges));
         if (isNumbered) {
             context.note(
                     position,

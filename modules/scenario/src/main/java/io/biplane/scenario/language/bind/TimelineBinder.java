@@ -91,6 +91,9 @@ final class TimelineBinder {
                     known.virtualCluster(finalized.virtualCluster(), finalized.position()),
                     finalized.version(),
                     finalized.position());
+        } else if (written instanceof Condition.Staged staged) {
+            return new Condition.Staged(
+                    known.wholeTable(staged.table(), staged.position()), staged.position());
         } else if (written instanceof Condition.OfStream phase) {
             known.checkStream(phase.stream(), phase.position());
         }

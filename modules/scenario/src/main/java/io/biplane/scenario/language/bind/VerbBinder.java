@@ -180,7 +180,7 @@ final class VerbBinder {
 
     private Verb split(Fields fields) {
         RangeRef.OfTable table =
-                known.splitTable(fields.value(VerbKeys.TABLE), fields.position(VerbKeys.TABLE));
+                known.wholeTable(fields.value(VerbKeys.TABLE), fields.position(VerbKeys.TABLE));
         return new AdminVerb.Split(
                 table.virtualCluster(), table.table(), fields.optional(VerbKeys.SPLIT_KEY));
     }

@@ -42,8 +42,7 @@ public final class WorkloadKeys {
             "accounts",
             new Drawable<>(Quantities.count("account-count", 2, 1_000_000)),
             "100",
-            "Number of accounts. All are in the middle range of the table, because a"
-                    + " transfer must stay within one range (bank).");
+            "Number of accounts, spread evenly over the ranges of the table (bank).");
     public static final SchemaKey<Integer> MAX_TRANSFER = defaulted(
             "max_transfer",
             new Drawable<>(Quantities.count("transfer-amount", 1, 1_000_000_000)),
@@ -60,9 +59,8 @@ public final class WorkloadKeys {
             "secondary_index",
             Names.BOOLEAN,
             "true",
-            "Whether the table has a secondary index. If so, all rows are in its last"
-                    + " range, because a row and its index entries must share a range; otherwise"
-                    + " they are spread evenly over the ranges (records).");
+            "Whether the table has a secondary index. Its entries are in the last range, and the"
+                    + " rows are spread evenly over all ranges (records).");
     public static final SchemaKey<Integer> SCHEMA_CHANGE_PERCENT = defaulted(
             "schema_change_percent",
             new Drawable<>(Quantities.PERCENT),

@@ -30,6 +30,7 @@ public final class ConditionText {
             + "|finalized\\(" + Names.IN_CLUSTER + Names.NAME + "( (" + Names.VERSION.pattern()
             + "))?\\)"
             + "|all_binaries\\((" + Names.VERSION.pattern() + ")\\)"
+            + "|staged\\(" + TargetText.TABLE_PATTERN + "\\)"
             + "|event\\(" + KIND + "\\)" + "|" + Names.NAME + "\\.("
             + String.join("|", PHASES.keySet()) + ")";
 
@@ -87,6 +88,9 @@ public final class ConditionText {
             case "all_binaries":
                 return new Condition.AllBinaries(
                         Names.VERSION.parser().parse(argument, position), position);
+            case "staged":
+                return new Condition.Staged(
+                        TargetText.TABLE.parser().parse(argument, position), position);
             case "event":
                 if (!argument.matches(KIND)) {
                     throw BadValue.shape(
@@ -147,6 +151,7 @@ public final class ConditionText {
         List<String> words = new ArrayList<>(STATES.keySet());
         words.add("finalized");
         words.add("all_binaries");
+        words.add("staged");
         words.add("event");
         return words;
     }

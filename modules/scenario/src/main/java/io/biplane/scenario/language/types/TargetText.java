@@ -34,6 +34,7 @@ public final class TargetText {
 
     static final String TARGET_PATTERN = Names.IN_CLUSTER + "n[1-9][0-9]*"
             + "|(" + String.join("|", RANGE_ROLES.keySet()) + ")\\((" + RANGE_PATTERN + ")\\)"
+            + "|gateway\\(staged\\)"
             + "|coordinator\\(" + Names.NAME + "\\)"
             + "|clients\\(" + Names.NAME + "\\)"
             + "|gateway\\(" + Names.NAME + "-" + NUMBER + "\\)"
@@ -53,7 +54,7 @@ public final class TargetText {
             RANGE_PATTERN,
             (text, position) -> range(text));
 
-    private static final String TABLE_PATTERN = Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_NAME;
+    static final String TABLE_PATTERN = Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_NAME;
 
     /** A whole table. */
     public static final ScalarType<RangeRef.OfTable> TABLE = ScalarType.text(
@@ -175,6 +176,9 @@ public final class TargetText {
         }
         if (word.equals("coordinator") && argument.matches(Names.NAME)) {
             return new Target.Coordinator(argument, position);
+        }
+        if (word.equals("gateway") && argument.equals("staged")) {
+            return new Target.StagedGateway(position);
         }
         Matcher client = CLIENT.matcher(argument);
         if (word.equals("gateway") && client.matches()) {
