@@ -55,7 +55,7 @@ statement
 // ---- queries ----
 
 /** ORDER BY and LIMIT belong to the whole query, not to a block of it. */
-select : withClause? unionArms ordering lockingClause? ;
+select : withClause? unionArms ordering lockingClause* ;
 
 withClause : WITH RECURSIVE? commonTable (COMMA commonTable)* ;
 
@@ -127,7 +127,11 @@ limitPart
     | OFFSET expr (ROW | ROWS)?
     ;
 
-lockingClause : FOR (UPDATE | SHARE) ;
+/** NO, NOWAIT and SKIP LOCKED are no keywords elsewhere. */
+lockingClause
+    : FOR ((no=name KEY)? UPDATE | KEY? SHARE) (OF tables+=name (COMMA tables+=name)*)?
+      (policy=IDENTIFIER locked=IDENTIFIER?)?
+    ;
 
 // ---- changes ----
 
@@ -343,10 +347,12 @@ transaction
     | (BEGIN (TRANSACTION | WORK)? | START TRANSACTION)
     | (COMMIT | END) (TRANSACTION | WORK)?
     | (ROLLBACK | ABORT) (TRANSACTION | WORK)?
+    | SAVEPOINT name
+    | (RELEASE | ROLLBACK (TRANSACTION | WORK)? TO) SAVEPOINT? name
     ;
 
 transactionMode
-    : ISOLATION LEVEL (SERIALIZABLE | REPEATABLE READ | READ COMMITTED | READ UNCOMMITTED)
+    : ISOLATION LEVEL (SERIALIZABLE | REPEATABLE READ | READ COMMITTED | READ UNCOMMITTED | snapshot=IDENTIFIER)
     | READ ONLY
     | READ WRITE
     | PRIORITY (LOW | NORMAL | HIGH)
@@ -363,7 +369,7 @@ sessionSetting
     | RESET ALL
     | SHOW SESSION? variable
     | SHOW TIME ZONE
-    | SHOW TRANSACTION ISOLATION LEVEL
+    | SHOW TRANSACTION (ISOLATION LEVEL | PRIORITY)
     | SHOW ALL
     ;
 
@@ -600,6 +606,7 @@ nonReserved
     | SESSION | SET | SETTING | SETTINGS | SHARE | SHARED | SHOW | START | STOP | STORING | SYMMETRIC | TABLES
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
+    | RELEASE | SAVEPOINT
     | BACKUP | BACKUPS | RESTORE
     | jobWord | statusWord | replicationWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
@@ -609,6 +616,7 @@ nonReserved
 
 // ---- tokens ----
 
+RELEASE : 'release' ; SAVEPOINT : 'savepoint' ;
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;

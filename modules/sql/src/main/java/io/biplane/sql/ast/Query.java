@@ -1,7 +1,10 @@
 package io.biplane.sql.ast;
 
+import io.biplane.sql.exec.RowLock;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The parts of a query. */
 public final class Query {
@@ -100,10 +103,33 @@ public final class Query {
 
     public record Grouping(List<Expr> keys, Optional<Expr> having) {}
 
-    public record Ordering(List<Sort> keys, Optional<Expr> limit, Optional<Expr> offset) {
+    /** What follows the body of a query. */
+    public record Ordering(
+            List<Sort> keys, Optional<Expr> limit, Optional<Expr> offset, List<Locking> locking) {
         public static final Ordering NONE =
                 new Ordering(List.of(), Optional.empty(), Optional.empty());
+
+        /** Without a locking clause. */
+        public Ordering(List<Sort> keys, Optional<Expr> limit, Optional<Expr> offset) {
+            this(keys, limit, offset, List.of());
+        }
+
+        /** The same with further locking clauses. */
+        public Ordering with(List<Locking> more) {
+            return new Ordering(
+                    keys,
+                    limit,
+                    offset,
+                    Stream.concat(locking.stream(), more.stream()).toList());
+        }
     }
+
+    /**
+     * FOR UPDATE or FOR SHARE.
+     *
+     * @param tables the names behind OF; none for all tables in FROM
+     */
+    public record Locking(RowLock lock, List<Name> tables, int position) {}
 
     /** {@code isNullsFirst} is empty when not written: NULLs first ascending, last descending. */
     public record Sort(Expr expr, boolean isDescending, Optional<Boolean> isNullsFirst) {}

@@ -4,6 +4,7 @@ import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.Ordering;
 import io.biplane.sql.ast.Query.TableName;
+import io.biplane.sql.exec.TxnPriority;
 
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +172,34 @@ public sealed interface Statement
     /** Statements on the session itself. */
     sealed interface Session extends Statement {}
 
-    record Begin(Optional<Boolean> isReadOnly, Optional<Expr> asOf) implements Session {}
+    record Begin(TransactionModes modes) implements Session {}
+
+    /** What BEGIN or SET TRANSACTION specifies; each is absent if it is not written. */
+    record TransactionModes(
+            Optional<Isolation> isolation,
+            Optional<TxnPriority> priority,
+            Optional<Boolean> isReadOnly,
+            Optional<Expr> asOf) {}
+
+    record Savepoint(SavepointAction action, Name name) implements Session {}
+
+    /** What a statement does with a savepoint. */
+    enum SavepointAction {
+        CREATE("SAVEPOINT"),
+        RELEASE("RELEASE SAVEPOINT"),
+        ROLL_BACK("ROLLBACK TO SAVEPOINT");
+
+        private final String text;
+
+        SavepointAction(String text) {
+            this.text = text;
+        }
+
+        /** The words before the name. */
+        public String text() {
+            return text;
+        }
+    }
 
     enum Commit implements Session {
         COMMIT
@@ -193,11 +221,8 @@ public sealed interface Statement
 
     /**
      * {@code SET TRANSACTION}, or {@code SET SESSION CHARACTERISTICS} for all transactions to come.
-     *
-     * @param isReadOnly absent if that is not said
      */
-    record SetTransaction(
-            boolean isForSession, Optional<Boolean> isReadOnly, Optional<Expr> asOf, int position)
+    record SetTransaction(boolean isForSession, TransactionModes modes, int position)
             implements Session {}
 
     /** {@code variable} is empty for ALL. */

@@ -21,13 +21,23 @@ import java.util.Optional;
 
 /** Binds FROM. */
 final class FromBinder {
-    /** A relation and the names of its columns. */
-    record Bound(Rel rel, Scope scope) {}
+    /** A relation, the names of its columns, and its tables whose rows are to be locked. */
+    record Bound(Rel rel, Scope scope, List<LockingClauses.Target> locked) {
+        Bound(Rel rel, Scope scope) {
+            this(rel, scope, List.of());
+        }
+    }
 
     private final BindingContext context;
+    private final LockingClauses locking;
 
     FromBinder(BindingContext context) {
+        this(context, new LockingClauses(List.of()));
+    }
+
+    FromBinder(BindingContext context, LockingClauses locking) {
         this.context = context;
+        this.locking = locking;
     }
 
     Bound bind(Optional<Query.Source> source) {
@@ -92,13 +102,16 @@ final class FromBinder {
                 ? Scope.of(table, List.of(), alias.get().name())
                         .renamed(alias.get(), name.position())
                 : Scope.of(table, context.path(name), name.table());
-        return new Bound(new Rel.Table(table), scope.within(context.frame()));
+        return new Bound(
+                new Rel.Table(table),
+                scope.within(context.frame()),
+                locking.of(table, alias.map(Query.Alias::name).orElse(name.table())));
     }
 
-    private static Bound derived(Query.Derived derived, BindingContext within) {
-        BoundStatement.Select query =
-                new QueryBinder(within.deeper(derived.position())).bind(derived.query());
+    private Bound derived(Query.Derived derived, BindingContext within) {
         Query.Alias alias = derived.alias().orElse(new Query.Alias("", List.of()));
+        BoundStatement.Select query = new QueryBinder(within.deeper(derived.position()))
+                .bind(locking.into(derived.query(), alias.name()));
         Bound bound = named(query.rel(), query.outputs(), alias, derived.position());
         return new Bound(bound.rel(), bound.scope().within(within.frame()));
     }
@@ -189,7 +202,9 @@ final class FromBinder {
                         right.rel(),
                         new Rel.Passing(leftWidth, frame.arguments()),
                         on);
-        return new Bound(rel, scope);
+        List<LockingClauses.Target> locked = new ArrayList<>(left.locked());
+        right.locked().forEach(target -> locked.add(target.shifted(leftWidth)));
+        return new Bound(rel, scope, locked);
     }
 
     /** The right side of a join, which sees the left one if it is LATERAL or a function. */

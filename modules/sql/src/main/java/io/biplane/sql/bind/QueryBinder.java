@@ -80,6 +80,11 @@ final class QueryBinder {
         if (select.body() instanceof Query.Block block) {
             return block(block, select.ordering());
         }
+        new LockingClauses(select.ordering().locking())
+                .forbidWith(
+                        select.body() instanceof Query.Values
+                                ? "VALUES"
+                                : "UNION/INTERSECT/EXCEPT");
         BoundStatement.Select bound = select.body() instanceof Query.Values values
                 ? new ValuesBinder(context).bind(values, isOpen)
                 : new SetOperationBinder(context).bind((Query.SetOperation) select.body());
@@ -99,11 +104,13 @@ final class QueryBinder {
         Rel rel = columns.size() == width
                 ? bound.rel()
                 : new Rel.Project(bound.rel(), List.copyOf(columns));
-        return finish(rel, select.ordering(), sort, width);
+        return finish(rel, select.ordering(), sort, List.of(), width);
     }
 
     private BoundStatement.Select block(Query.Block block, Query.Ordering ordering) {
-        FromBinder.Bound source = new FromBinder(context).bind(block.from());
+        LockingClauses locking = new LockingClauses(ordering.locking());
+        FromBinder.Bound source = new FromBinder(context, locking).bind(block.from());
+        locking.checkNames();
         ExprBinder exprs = new ExprBinder(source.scope(), context, aggregates);
         aggregates.forbidIn("WHERE");
         Rel rel = source.rel();
@@ -125,6 +132,7 @@ final class QueryBinder {
                 condition, "HAVING", block.grouping().having().get().position()));
         UnaryOperator<Scalar> grouped = scalar -> scalar;
         if (!keys.isEmpty() || !aggregates.aggregates().isEmpty() || having.isPresent()) {
+            locking.forbidWith(keys.isEmpty() ? "aggregate functions" : "GROUP BY clause");
             Grouping grouping = new Grouping(keys, aggregates);
             grouped = grouping::rewrite;
             columns.replaceAll(grouping::rewrite);
@@ -135,12 +143,15 @@ final class QueryBinder {
         if (having.isPresent()) {
             rel = new Rel.Filter(rel, having.get());
         }
+        List<Rel.Locked> locked = new ArrayList<>();
+        source.locked().forEach(target -> locked.add(target.keyedIn(columns)));
         rel = aggregates.sets().extract(rel, columns, grouped);
         rel = new Rel.Project(rel, List.copyOf(columns));
         if (block.projection().isDistinct()) {
+            locking.forbidWith("DISTINCT clause");
             rel = new Rel.Distinct(rel);
         }
-        return finish(rel, ordering, sort, width);
+        return finish(rel, ordering, sort, locked, width);
     }
 
     /** The rows as aggregates want them; the keys of the order stand behind the columns. */
@@ -162,8 +173,16 @@ final class QueryBinder {
     }
 
     private BoundStatement.Select finish(
-            Rel unordered, Query.Ordering ordering, List<Rel.SortKey> sort, int width) {
+            Rel unordered,
+            Query.Ordering ordering,
+            List<Rel.SortKey> sort,
+            List<Rel.Locked> locked,
+            int width) {
         Rel rel = sort.isEmpty() ? unordered : new Rel.Sort(unordered, sort);
+        // Between the sort and the limit, so that only the rows that the limit takes are locked.
+        if (!locked.isEmpty()) {
+            rel = new Rel.Lock(rel, List.copyOf(locked));
+        }
         Optional<Scalar> limit = count(ordering.limit(), "LIMIT");
         Optional<Scalar> offset = count(ordering.offset(), "OFFSET");
         if (limit.isPresent() || offset.isPresent()) {

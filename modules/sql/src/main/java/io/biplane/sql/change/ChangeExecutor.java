@@ -11,6 +11,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.operator.Operator;
 import io.biplane.sql.operator.PlanExecutor;
@@ -49,7 +50,7 @@ public final class ChangeExecutor {
             UpdateRun run = new UpdateRun(update, context);
             List<Integer> ordinals =
                     update.sets().stream().map(PhysicalPlan.Set::ordinal).toList();
-            return forEach(update.source(), streams(update, ordinals), run::change, context)
+            return forEach(update, streams(update, ordinals), run::change, context)
                     .flatMap(done -> run.finish());
         }
         if (change instanceof PhysicalPlan.Delete delete) {
@@ -84,13 +85,13 @@ public final class ChangeExecutor {
         return ordinals.stream().noneMatch(change.table().descriptor()::isKeyColumn);
     }
 
-    /** Has {@code action} take all rows of {@code source}: as they come, or all at once. */
+    /** Has {@code action} take all rows to change, locked: as they come, or all at once. */
     private static Promise<Boolean> forEach(
-            PlanNode source,
+            PhysicalPlan.Change change,
             boolean isStreaming,
             Consumer<List<Object[]>> action,
             ExecContext context) {
-        Operator rows = PlanExecutor.open(source, context);
+        Operator rows = PlanExecutor.openLocked(change.source(), change.table(), context);
         return isStreaming
                 ? forEach(rows, action)
                 : rows.drain(context.heldRows()).map(all -> {
@@ -176,9 +177,10 @@ public final class ChangeExecutor {
             }
             return Promise.ready(changed(insert.returning(), inOrder(keys, byKey), context));
         }
-        return context.transaction()
-                .get(keys)
-                .flatMap(existing -> insertKnowing(insert, keys, byKey, existing, context));
+        Promise<List<Optional<byte[]>>> read = insert.onConflict() == ConflictAction.OVERWRITE
+                ? context.transaction().get(keys, RowLock.FOR_UPDATE)
+                : context.transaction().get(keys);
+        return read.flatMap(existing -> insertKnowing(insert, keys, byKey, existing, context));
     }
 
     /** An autocommitted INSERT lets the commit find out whether the key exists. */
@@ -244,7 +246,7 @@ public final class ChangeExecutor {
                 changed.add(row);
             }
         };
-        return forEach(delete.source(), streams(delete, List.of()), action, context)
+        return forEach(delete, streams(delete, List.of()), action, context)
                 .flatMap(done -> indexes.write(context.transaction()))
                 .map(done -> changed.outcome());
     }

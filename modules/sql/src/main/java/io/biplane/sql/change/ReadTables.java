@@ -38,6 +38,13 @@ public final class ReadTables {
         return due;
     }
 
+    /** Takes the state of another. */
+    public void copyFrom(ReadTables other) {
+        unguarded.clear();
+        unguarded.putAll(other.unguarded);
+        hasWritten = other.hasWritten;
+    }
+
     /** The transaction is over. */
     public void clear() {
         unguarded.clear();

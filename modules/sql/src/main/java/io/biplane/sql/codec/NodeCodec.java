@@ -137,7 +137,25 @@ final class NodeCodec {
                     20,
                     PlanNode.SystemScan.class,
                     (scan, out) -> out.table(scan.table()).maybeScalar(scan.filter()),
-                    in -> new PlanNode.SystemScan(in.table(), in.maybeScalar())));
+                    in -> new PlanNode.SystemScan(in.table(), in.maybeScalar())),
+            form(
+                    21,
+                    PlanNode.Lock.class,
+                    (lock, out) -> out.node(lock.input())
+                            .list(
+                                    lock.tables(),
+                                    (of, to) -> RelCodec.write(
+                                            new Rel.Locked(
+                                                    of.table().descriptor(), of.key(), of.lock()),
+                                            to))
+                            .maybe(lock.limit(), NodeCodec::write),
+                    in -> new PlanNode.Lock(
+                            in.node(),
+                            in.list(of -> new PlanNode.Locked(
+                                    of.stored(),
+                                    of.list(PlanReader::number),
+                                    RelCodec.rowLock(of))),
+                            in.maybe(NodeCodec::limit))));
 
     static final Forms<PlanNode> ALL = new Forms<>(SIMPLE, NESTED);
 

@@ -4,6 +4,7 @@ import static io.biplane.sql.codec.Forms.form;
 
 import io.biplane.sql.ast.Query.Combination;
 import io.biplane.sql.ast.Query.SetOperator;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.relation.Rel;
 
 import java.util.List;
@@ -62,7 +63,15 @@ final class RelCodec {
                     9,
                     Rel.Single.class,
                     (single, out) -> out.rel(single.input()),
-                    in -> new Rel.Single(in.rel())));
+                    in -> new Rel.Single(in.rel())),
+            form(
+                    17,
+                    Rel.Lock.class,
+                    (lock, out) -> out.rel(lock.input()).list(lock.tables(), RelCodec::write),
+                    in -> new Rel.Lock(
+                            in.rel(),
+                            in.list(of -> new Rel.Locked(
+                                    of.table(), of.list(PlanReader::number), rowLock(of))))));
 
     private static final List<Forms.Form<? extends Rel>> NESTED = List.of(
             form(
@@ -130,6 +139,16 @@ final class RelCodec {
     static final Forms<Rel> ALL = new Forms<>(SIMPLE, NESTED);
 
     private RelCodec() {}
+
+    static void write(Rel.Locked locked, PlanWriter out) {
+        out.table(locked.table()).list(locked.key(), (column, to) -> to.number(column));
+        out.constant(locked.lock().strength()).constant(locked.lock().policy());
+    }
+
+    static RowLock rowLock(PlanReader in) {
+        return new RowLock(
+                in.constant(RowLock.Strength.values()), in.constant(RowLock.Wait.values()));
+    }
 
     static void write(Rel.SortKey key, PlanWriter out) {
         out.number(key.index()).flag(key.isDescending()).flag(key.isNullsFirst());

@@ -92,4 +92,11 @@ public record SqlError(
     public String toString() {
         return "ERROR " + code() + ": " + message + (position > 0 ? " (at " + position + ")" : "");
     }
+
+    /** 40001 as CockroachDB words it, so that clients' retry loops recognise it. */
+    public static SqlError restart(String reason) {
+        return of(
+                SqlState.SERIALIZATION_FAILURE,
+                "restart transaction: TransactionRetryWithProtoRefreshError: " + reason);
+    }
 }

@@ -41,6 +41,7 @@ public enum SqlState {
     NOT_NULL_VIOLATION("23502"),
     UNIQUE_VIOLATION("23505"),
     CHECK_VIOLATION("23514"),
+    INVALID_TRANSACTION_STATE("25000"),
     ACTIVE_TRANSACTION("25001"),
     READ_ONLY_TRANSACTION("25006"),
     NO_ACTIVE_TRANSACTION("25P01"),
@@ -51,6 +52,7 @@ public enum SqlState {
     INVALID_PASSWORD("28P01"),
     DEPENDENT_OBJECTS_STILL_EXIST("2BP01"),
     INVALID_CURSOR_NAME("34000"),
+    INVALID_SAVEPOINT("3B001"),
     INVALID_CATALOG_NAME("3D000"),
     INVALID_SCHEMA_NAME("3F000"),
     /** Retry the transaction; message starts with {@code restart transaction} as CockroachDB's. */

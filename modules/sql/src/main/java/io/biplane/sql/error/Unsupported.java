@@ -48,9 +48,6 @@ public enum Unsupported {
             "Send it alone: outside BEGIN, in a message of its own."),
     ON_CONFLICT_UPDATE(
             "ON CONFLICT DO UPDATE", "Use UPSERT to overwrite the row with the same primary key."),
-    ISOLATION_LEVEL(
-            "an isolation level other than SERIALIZABLE",
-            "Leave it out: SERIALIZABLE gives all guarantees of the other levels."),
     EXPLAIN("EXPLAIN of this statement", "Only queries and changes of rows have plans."),
     EXECUTE_EXECUTE("EXECUTE of EXECUTE", "Prepare the inner statement itself.");
 

@@ -110,6 +110,16 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     @Override
+    public KvSavepoint savepoint() {
+        return inner.savepoint();
+    }
+
+    @Override
+    public void newSnapshot() {
+        inner.newSnapshot();
+    }
+
+    @Override
     public boolean buffersValueIn(Span span) {
         return inner.buffersValueIn(span);
     }

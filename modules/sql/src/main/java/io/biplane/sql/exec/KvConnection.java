@@ -1,5 +1,6 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 
 import java.util.List;
@@ -15,6 +16,11 @@ public interface KvConnection {
      */
     default Timestamp uncertainTo() {
         return Timestamp.ZERO;
+    }
+
+    /** A key as a path, such as {@code /Tenant/3/Table/104}. */
+    default String print(Key key) {
+        return key.toString();
     }
 
     /** The holders and waiters of the row locks in the tenant's span, by key. */

@@ -76,6 +76,21 @@ public interface KvTransaction {
         return Optional.empty();
     }
 
+    /**
+     * Marks the present state. An adapter that runs no client's transactions need not return to it.
+     */
+    default KvSavepoint savepoint() {
+        return () -> {
+            throw new UnsupportedOperationException("this transaction cannot undo writes");
+        };
+    }
+
+    /**
+     * For READ COMMITTED: the next read chooses a new snapshot. Of the reads so far, the commit
+     * validates only those of keys that are locked or written.
+     */
+    default void newSnapshot() {}
+
     /** Whether a value is buffered for a key in {@code span}. Nothing is read. */
     boolean buffersValueIn(Span span);
 

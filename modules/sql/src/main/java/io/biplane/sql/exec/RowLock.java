@@ -20,4 +20,14 @@ public record RowLock(Strength strength, Wait policy) {
         NOWAIT,
         SKIP_LOCKED
     }
+
+    /** The words that ask for its strength. */
+    public String clause() {
+        return strength == Strength.EXCLUSIVE ? "FOR UPDATE" : "FOR SHARE";
+    }
+
+    /** The words that ask for its policy, with a space before them. */
+    public String policyClause() {
+        return policy == Wait.BLOCK ? "" : " " + policy.name().replace('_', ' ');
+    }
 }

@@ -3,6 +3,7 @@ package io.biplane.sql.operator;
 import io.biplane.base.key.Span;
 import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.StatementResources;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.flow.FlowPort;
@@ -75,6 +76,9 @@ public record ExecContext(
     public enum Here implements Reach {
         INSTANCE
     }
+
+    /** All rows are read here, by one scan that locks them. */
+    record Locking(RowLock lock) implements Reach {}
 
     /** The one scan of a fragment reads no more than these spans. */
     record Only(List<Span> spans) implements Reach {}

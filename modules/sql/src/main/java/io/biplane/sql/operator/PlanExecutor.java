@@ -2,7 +2,9 @@ package io.biplane.sql.operator;
 
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.Evaluator;
@@ -39,6 +41,15 @@ public final class PlanExecutor {
     /** The rows of a part of a plan, to be pulled by who changes them. */
     public static Operator open(PlanNode node, ExecContext context) {
         return PlanOperators.of(node, context);
+    }
+
+    /**
+     * The same for rows that begin with the columns of {@code table}; they are locked for update.
+     */
+    public static Operator openLocked(PlanNode node, StoredTable table, ExecContext context) {
+        PlanNode.Locked locked =
+                new PlanNode.Locked(table, table.descriptor().keyOrdinals(), RowLock.FOR_UPDATE);
+        return LockOperator.of(new PlanNode.Lock(node, List.of(locked), Optional.empty()), context);
     }
 
     /** For EXPLAIN (DISTSQL): who would work on which parts of {@code plan}, one line each. */

@@ -117,6 +117,9 @@ final class PlanOperators {
         if (node instanceof PlanNode.SystemScan scan) {
             return systemScan(scan, context.eval());
         }
+        if (node instanceof PlanNode.Lock lock) {
+            return LockOperator.of(lock, context);
+        }
         if (node instanceof PlanNode.Single single) {
             return single(of(single.input(), context), context.heldRows());
         }

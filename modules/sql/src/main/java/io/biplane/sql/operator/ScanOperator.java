@@ -22,7 +22,7 @@ final class ScanOperator implements Operator {
     private static final int PAGE_ROWS_FIRST = 64;
     private static final int PAGE_ROWS_MAX = 4_096;
     /** Keys in one get. Our choice: a request stays in the tens of kilobytes. */
-    private static final int KEYS_MAX = 1_000;
+    static final int KEYS_MAX = 1_000;
 
     private final PlanNode.Scan scan;
     private final ExecContext context;
@@ -52,10 +52,7 @@ final class ScanOperator implements Operator {
     }
 
     private static int limited(PlanNode.Limit limit, EvalContext eval) {
-        long count = TakeOperator.value(limit.count(), Long.MAX_VALUE, "LIMIT", eval);
-        long offset = TakeOperator.value(limit.offset(), 0, "OFFSET", eval);
-        long rows = count > Long.MAX_VALUE - offset ? Long.MAX_VALUE : count + offset;
-        return (int) Math.max(1, Math.min(rows, PAGE_ROWS_MAX));
+        return (int) Math.max(1, Math.min(TakeOperator.rowsNeeded(limit, eval), PAGE_ROWS_MAX));
     }
 
     @Override
@@ -69,7 +66,10 @@ final class ScanOperator implements Operator {
         Span span = scan.isReverse() ? spans.pollLast() : spans.pollFirst();
         int rows = pageRows;
         pageRows = Math.min(pageRowsMax, 2 * pageRows);
-        return context.transaction().scan(span, rows, scan.isReverse()).map(page -> {
+        Promise<ScanPage> read = context.reach() instanceof ExecContext.Locking locking
+                ? context.transaction().scan(span, rows, scan.isReverse(), locking.lock())
+                : context.transaction().scan(span, rows, scan.isReverse());
+        return read.map(page -> {
             putBack(page.resume());
             List<Object[]> found = new ArrayList<>(page.rows().size());
             for (ScanPage.Pair pair : page.rows()) {
@@ -94,7 +94,11 @@ final class ScanOperator implements Operator {
         while (!keys.isEmpty() && wanted.size() < Math.min(KEYS_MAX, pageRowsMax)) {
             wanted.add(scan.isReverse() ? keys.pollLast() : keys.pollFirst());
         }
-        return context.transaction().get(Collections.unmodifiableList(wanted)).map(values -> {
+        Promise<List<Optional<byte[]>>> read = context.reach()
+                        instanceof ExecContext.Locking locking
+                ? context.transaction().get(Collections.unmodifiableList(wanted), locking.lock())
+                : context.transaction().get(Collections.unmodifiableList(wanted));
+        return read.map(values -> {
             List<Object[]> found = new ArrayList<>(wanted.size());
             for (int i = 0; i < wanted.size(); i++) {
                 if (values.get(i).isPresent()) {

@@ -41,6 +41,13 @@ final class TakeOperator implements Operator {
         });
     }
 
+    /** The limit plus the offset. */
+    static long rowsNeeded(PlanNode.Limit limit, EvalContext context) {
+        long count = value(limit.count(), Long.MAX_VALUE, "LIMIT", context);
+        long offset = value(limit.offset(), 0, "OFFSET", context);
+        return count > Long.MAX_VALUE - offset ? Long.MAX_VALUE : count + offset;
+    }
+
     /** NULL and absence mean {@code otherwise}; 2201W or 2201X for a negative number. */
     static long value(Optional<Scalar> scalar, long otherwise, String clause, EvalContext context) {
         if (scalar.isEmpty()) {

@@ -134,7 +134,7 @@ final class AstBuilder {
 
     private Statement sessionStatement(ParserRuleContext kind) {
         if (kind instanceof BiplaneSqlParser.TransactionContext transaction) {
-            return transaction(transaction);
+            return TransactionSyntax.statement(transaction, exprs);
         }
         if (kind instanceof BiplaneSqlParser.SessionSettingContext setting) {
             return sessionSetting(setting);
@@ -275,32 +275,6 @@ final class AstBuilder {
         return new Statement.ShowTables(Optional.ofNullable(context.tableName()).map(Names::table));
     }
 
-    private Statement transaction(BiplaneSqlParser.TransactionContext context) {
-        if (context.COMMIT() != null || context.END() != null) {
-            return Statement.Commit.COMMIT;
-        }
-        if (context.ROLLBACK() != null || context.ABORT() != null) {
-            return Statement.Rollback.ROLLBACK;
-        }
-        return new Statement.Begin(
-                isReadOnly(context.transactionMode()),
-                AsOfClauses.of(context.transactionMode(), exprs));
-    }
-
-    /** What the modes say of writes; 0A000 for an isolation level that there is not. */
-    private static Optional<Boolean> isReadOnly(
-            List<BiplaneSqlParser.TransactionModeContext> modes) {
-        Optional<Boolean> isReadOnly = Optional.empty();
-        for (BiplaneSqlParser.TransactionModeContext mode : modes) {
-            if (mode.ONLY() != null || mode.WRITE() != null) {
-                isReadOnly = Optional.of(mode.ONLY() != null);
-            } else if (mode.ISOLATION() != null && mode.SERIALIZABLE() == null) {
-                throw Unsupported.ISOLATION_LEVEL.at(Names.position(mode)).toException();
-            }
-        }
-        return isReadOnly;
-    }
-
     private Statement sessionSetting(BiplaneSqlParser.SessionSettingContext context) {
         if (context.ALL() != null) {
             return context.SHOW() != null
@@ -310,8 +284,7 @@ final class AstBuilder {
         if (!context.transactionMode().isEmpty()) {
             return new Statement.SetTransaction(
                     context.CHARACTERISTICS() != null,
-                    isReadOnly(context.transactionMode()),
-                    AsOfClauses.of(context.transactionMode(), exprs),
+                    TransactionSyntax.modes(context.transactionMode(), exprs),
                     Names.position(context));
         }
         Name variable = variable(context);
@@ -337,6 +310,9 @@ final class AstBuilder {
         }
         if (context.TIME() != null) {
             return new Name("timezone", context.TIME().getSymbol().getStartIndex() + 1);
+        }
+        if (context.PRIORITY() != null) {
+            return new Name("transaction_priority", Names.position(context));
         }
         return context.NAMES() != null
                 ? new Name("client_encoding", context.NAMES().getSymbol().getStartIndex() + 1)

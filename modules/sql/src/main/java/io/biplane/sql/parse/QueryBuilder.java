@@ -58,9 +58,13 @@ final class QueryBuilder {
                 with.isEmpty() ? inner.with() : with,
                 inner.body(),
                 new Ordering(
-                        before.keys().isEmpty() ? ordering.keys() : before.keys(),
-                        before.limit().or(ordering::limit),
-                        before.offset().or(ordering::offset)));
+                                before.keys().isEmpty() ? ordering.keys() : before.keys(),
+                                before.limit().or(ordering::limit),
+                                before.offset().or(ordering::offset),
+                                before.locking())
+                        .with(context.lockingClause().stream()
+                                .map(TransactionSyntax::locking)
+                                .toList()));
     }
 
     private static SqlException twice(String clause, ParserRuleContext at) {

@@ -27,6 +27,9 @@ final class QueryUnparser {
         }
         text.append(Unparser.clause(" LIMIT ", select.ordering().limit()));
         text.append(Unparser.clause(" OFFSET ", select.ordering().offset()));
+        select.ordering()
+                .locking()
+                .forEach(clause -> text.append(' ').append(TransactionSyntax.unparse(clause)));
         return text.toString();
     }
 

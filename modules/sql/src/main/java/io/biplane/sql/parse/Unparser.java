@@ -208,16 +208,12 @@ public final class Unparser {
                 + clause(" DEFAULT ", column.defaultValue());
     }
 
-    private static String begin(Statement.Begin begin) {
-        return begin.isReadOnly()
-                        .map(is -> is ? "BEGIN READ ONLY" : "BEGIN READ WRITE")
-                        .orElse("BEGIN")
-                + clause(" AS OF SYSTEM TIME ", begin.asOf());
-    }
-
     private static String session(Statement.Session session) {
         if (session instanceof Statement.Begin begin) {
-            return begin(begin);
+            return "BEGIN" + TransactionSyntax.unparse(begin.modes());
+        }
+        if (session instanceof Statement.Savepoint savepoint) {
+            return savepoint.action().text() + " " + name(savepoint.name().text());
         }
         if (session instanceof Statement.Commit) {
             return "COMMIT";
@@ -239,10 +235,7 @@ public final class Unparser {
             return (set.isForSession()
                             ? "SET SESSION CHARACTERISTICS AS TRANSACTION"
                             : "SET TRANSACTION")
-                    + set.isReadOnly()
-                            .map(isReadOnly -> isReadOnly ? " READ ONLY" : " READ WRITE")
-                            .orElse(" ISOLATION LEVEL SERIALIZABLE")
-                    + clause(" AS OF SYSTEM TIME ", set.asOf());
+                    + TransactionSyntax.unparse(set.modes());
         }
         if (session instanceof Statement.ShowVariable show) {
             return "SHOW " + show.variable().map(name -> dotted(name.text())).orElse("ALL");

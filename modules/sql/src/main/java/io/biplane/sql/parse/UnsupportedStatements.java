@@ -70,11 +70,6 @@ final class UnsupportedStatements {
                     "declare",
                     "fetch"),
             new Group(
-                    "After an error roll back and run the whole transaction again.",
-                    "release",
-                    "rollback to",
-                    "savepoint"),
-            new Group(
                     "Create an ordinary table and drop it in the end.",
                     "create temp",
                     "create temporary"),

@@ -146,6 +146,11 @@ public final class CatalogTables {
         return find(COCKROACH_SCHEMA, "schedules").orElseThrow();
     }
 
+    /** {@code crdb_internal.cluster_locks}, likewise. */
+    public static TableDescriptor locks() {
+        return find(COCKROACH_SCHEMA, "cluster_locks").orElseThrow();
+    }
+
     /** Rows of a table's visible columns, with its {@code tableoid} added. */
     public static List<Object[]> withTableOid(TableDescriptor table, List<Object[]> rows) {
         return rows.stream()

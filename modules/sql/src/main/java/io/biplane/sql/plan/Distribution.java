@@ -96,7 +96,10 @@ public record Distribution(Advice advice, List<Fragment> fragments) {
     static Distribution of(PlanNode root) {
         List<Fragment> fragments = new ArrayList<>();
         collect(root, fragments);
-        return fragments.isEmpty() ? NONE : new Distribution(advice(root), List.copyOf(fragments));
+        // Only the transaction itself can take locks.
+        return fragments.isEmpty() || !PlanNodes.locked(root).isEmpty()
+                ? NONE
+                : new Distribution(advice(root), List.copyOf(fragments));
     }
 
     /** Whether a session with that mode distributes. */

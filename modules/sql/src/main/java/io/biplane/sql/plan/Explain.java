@@ -160,6 +160,15 @@ public final class Explain {
             add(depth, "system table");
             add(depth + 1, "table: " + scan.table().name());
             scan.filter().ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
+        } else if (node instanceof PlanNode.Lock lock) {
+            add(depth, "lock");
+            for (PlanNode.Locked of : lock.tables()) {
+                add(
+                        depth + 1,
+                        "table: " + of.table().descriptor().name() + " "
+                                + of.lock().clause() + of.lock().policyClause());
+            }
+            node(lock.input(), depth + 1);
         } else if (node instanceof PlanNode.Single single) {
             add(depth, "at most one row");
             node(single.input(), depth + 1);

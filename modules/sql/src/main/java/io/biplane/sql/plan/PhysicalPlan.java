@@ -114,6 +114,12 @@ public record PhysicalPlan(
         return false;
     }
 
+    /** What its locking clauses lock. */
+    public List<PlanNode.Locked> locked() {
+        return PlanNodes.locked(
+                action instanceof Read read ? read.root() : ((Change) action).source());
+    }
+
     /** Whether running it writes. */
     public boolean isWrite() {
         return !(action instanceof Read);

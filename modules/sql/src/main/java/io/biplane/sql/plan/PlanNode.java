@@ -4,6 +4,7 @@ import io.biplane.sql.ast.Query.Combination;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.relation.Rel.JoinKind;
 import io.biplane.sql.relation.Rel.SortKey;
 import io.biplane.sql.scalar.Aggregate;
@@ -66,6 +67,16 @@ public sealed interface PlanNode {
     record Sort(PlanNode input, List<SortKey> keys, List<Kind> kinds) implements PlanNode {}
 
     record Take(PlanNode input, Limit limit) implements PlanNode {}
+
+    /**
+     * Locks the stored rows that the input's rows come from.
+     *
+     * @param limit of the {@link Take} above: no more rows are locked than that takes
+     */
+    record Lock(PlanNode input, List<Locked> tables, Optional<Limit> limit) implements PlanNode {}
+
+    /** @param key the input's columns that hold the table's primary key */
+    record Locked(StoredTable table, List<Integer> key, RowLock lock) {}
 
     /** Fails with 21000 if the input has more than one row. */
     record Single(PlanNode input) implements PlanNode {}

@@ -1,10 +1,21 @@
 package io.biplane.sql.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Walks over {@link PlanNode} trees. */
 final class PlanNodes {
     private PlanNodes() {}
+
+    /** What the locking clauses in a tree lock. */
+    static List<PlanNode.Locked> locked(PlanNode node) {
+        List<PlanNode.Locked> locked = new ArrayList<>();
+        if (node instanceof PlanNode.Lock lock) {
+            locked.addAll(lock.tables());
+        }
+        inputs(node).forEach(input -> locked.addAll(locked(input)));
+        return locked;
+    }
 
     /** The nodes whose rows {@code node} takes, in the order it is written in. */
     static List<PlanNode> inputs(PlanNode node) {
@@ -31,6 +42,9 @@ final class PlanNodes {
         }
         if (node instanceof PlanNode.Take take) {
             return List.of(take.input());
+        }
+        if (node instanceof PlanNode.Lock lock) {
+            return List.of(lock.input());
         }
         if (node instanceof PlanNode.Single single) {
             return List.of(single.input());

@@ -212,6 +212,14 @@ public final class Planner {
         if (rel instanceof Rel.Distinct distinct) {
             return new PlanNode.Distinct(plan(distinct.input()));
         }
+        if (rel instanceof Rel.Lock lock) {
+            return new PlanNode.Lock(
+                    plan(lock.input(), List.of(), required),
+                    lock.tables().stream()
+                            .map(of -> new PlanNode.Locked(stored(of.table()), of.key(), of.lock()))
+                            .toList(),
+                    Optional.empty());
+        }
         if (rel instanceof Rel.Single single) {
             return new PlanNode.Single(plan(single.input()));
         }
@@ -273,6 +281,10 @@ public final class Planner {
                 limit.input(),
                 List.of(),
                 range.count().isPresent() ? Required.FIRST_ROWS : Required.NOTHING);
+        if (input instanceof PlanNode.Lock lock) {
+            return new PlanNode.Take(
+                    new PlanNode.Lock(lock.input(), lock.tables(), Optional.of(range)), range);
+        }
         return rules.contains(RewriteRule.PUSH_LIMIT)
                 ? belowJoin(input, range)
                         .orElseGet(() -> new PlanNode.Take(pushLimit(input, range), range))

@@ -2,6 +2,7 @@ package io.biplane.sql.relation;
 
 import io.biplane.sql.ast.Query.Combination;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.scalar.Aggregate;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.SetFunction;
@@ -35,6 +36,14 @@ public sealed interface Rel extends Scalar.Relation {
     record Sort(Rel input, List<SortKey> keys) implements Rel {}
 
     record Limit(Rel input, Optional<Scalar> limit, Optional<Scalar> offset) implements Rel {}
+
+    /** The input's rows, once the stored rows they come from are locked. SKIP LOCKED drops some. */
+    record Lock(Rel input, List<Locked> tables) implements Rel {}
+
+    /**
+     * @param key the input's columns that hold the primary key; NULL where an outer join has no row
+     */
+    record Locked(TableDescriptor table, List<Integer> key, RowLock lock) {}
 
     /** The input, which must not have more than one row (21000). */
     record Single(Rel input) implements Rel {}

@@ -80,6 +80,9 @@ public final class Rels {
         if (rel instanceof Rel.Limit limit) {
             return List.of(limit.input());
         }
+        if (rel instanceof Rel.Lock lock) {
+            return List.of(lock.input());
+        }
         if (rel instanceof Rel.Single single) {
             return List.of(single.input());
         }
@@ -123,6 +126,9 @@ public final class Rels {
         }
         if (rel instanceof Rel.Limit limit) {
             return new Rel.Limit(change.apply(limit.input()), limit.limit(), limit.offset());
+        }
+        if (rel instanceof Rel.Lock lock) {
+            return new Rel.Lock(change.apply(lock.input()), lock.tables());
         }
         if (rel instanceof Rel.Single single) {
             return new Rel.Single(change.apply(single.input()));

@@ -2,8 +2,10 @@ package io.biplane.sql.session;
 
 import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.plan.PhysicalPlan;
+import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.relation.ColumnOrigin;
 import io.biplane.sql.scalar.Evaluators;
 import io.biplane.sql.scalar.SessionInfo;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A plan and, beside it, what is made of it once for all runs.
@@ -21,6 +24,7 @@ import java.util.Optional;
  * @param evaluators what running it has compiled
  * @param need what it asks of the session
  * @param uses the privileges that it needs
+ * @param locks those of its locking clauses
  * @param constants of its text, which it takes as parameters; for a text without placeholders
  */
 record CompiledPlan(
@@ -29,6 +33,7 @@ record CompiledPlan(
         Evaluators evaluators,
         SessionNeed need,
         List<TableUse> uses,
+        List<RowLock> locks,
         Optional<Object[]> constants) {
     /** A plan that has not run yet, of that statement. */
     static CompiledPlan of(PhysicalPlan plan, BoundStatement statement, List<TableUse> uses) {
@@ -38,12 +43,14 @@ record CompiledPlan(
             BoundStatement.Output output = plan.outputs().get(i);
             columns.add(new ResultColumn(output.name(), output.type(), origins.get(i)));
         }
+        List<PlanNode.Locked> locked = plan.locked();
         return new CompiledPlan(
                 plan,
                 Collections.unmodifiableList(columns),
                 Evaluators.create(),
                 need(plan),
-                uses,
+                Stream.concat(uses.stream(), locked.stream().map(TableUse::of)).toList(),
+                locked.stream().map(PlanNode.Locked::lock).toList(),
                 Optional.empty());
     }
 
@@ -51,18 +58,24 @@ record CompiledPlan(
     CompiledPlan withoutParameters() {
         PhysicalPlan same = new PhysicalPlan(
                 plan.action(), plan.outputs(), List.of(), plan.tables(), plan.nodeCount());
-        return new CompiledPlan(same, columns, evaluators, need, uses, constants);
+        return new CompiledPlan(same, columns, evaluators, need, uses, locks, constants);
     }
 
     /** The plan of a text that has {@code values} where this one takes parameters. */
     CompiledPlan with(Object[] values) {
-        return new CompiledPlan(plan, columns, evaluators, need, uses, Optional.of(values));
+        return new CompiledPlan(plan, columns, evaluators, need, uses, locks, Optional.of(values));
     }
 
     /** What it runs with when the client sent {@code values}, which may not be any. */
     Object[] parameters(List<?> values, SessionInfo session) {
         Object[] sent = ParameterValues.convert(values, plan.parameterTypes(), session);
         return constants.orElse(sent);
+    }
+
+    /** Whether it has SKIP LOCKED. */
+    boolean skipsLocked() {
+        return !locks.isEmpty()
+                && locks.stream().anyMatch(lock -> lock.policy() == RowLock.Wait.SKIP_LOCKED);
     }
 
     private static SessionNeed need(PhysicalPlan plan) {

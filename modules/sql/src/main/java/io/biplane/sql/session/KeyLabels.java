@@ -2,7 +2,6 @@ package io.biplane.sql.session;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
-import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -17,20 +16,22 @@ import org.jspecify.annotations.NullMarked;
 import java.time.DateTimeException;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Keys as range statements show them: with the values of key columns in their SQL types. */
 @NullMarked
 final class KeyLabels {
     private static final String ELISION = "…";
 
-    private final RangePort ranges;
+    private final Function<Key, String> printer;
 
     /** The indexes of the tables concerned, by prefix. */
     private final TreeMap<Key, StoredIndex> indexes = new TreeMap<>();
 
-    KeyLabels(RangePort ranges, Key tenantPrefix, Collection<TableDescriptor> tables) {
-        this.ranges = ranges;
+    KeyLabels(Function<Key, String> printer, Key tenantPrefix, Collection<TableDescriptor> tables) {
+        this.printer = printer;
         for (TableDescriptor table : tables) {
             StoredTable stored = new StoredTable(tenantPrefix, table);
             indexes.put(stored.primary().prefix(), stored.primary());
@@ -38,23 +39,30 @@ final class KeyLabels {
         }
     }
 
+    /** The index that holds a key. */
+    Optional<StoredIndex> index(Key key) {
+        return Optional.ofNullable(indexes.floorEntry(key))
+                .filter(below -> key.startsWith(below.getKey()))
+                .map(Map.Entry::getValue);
+    }
+
     /** The whole path, such as {@code /Tenant/3/Table/104/1/"m"}. */
     String full(Key key) {
-        Map.Entry<Key, StoredIndex> below = indexes.floorEntry(key);
-        if (below == null || !key.startsWith(below.getKey())) {
-            return ranges.print(key);
+        Optional<StoredIndex> index = index(key);
+        if (index.isEmpty()) {
+            return printer.apply(key);
         }
         try {
-            return ranges.print(below.getKey()) + values(below.getValue(), key);
+            return printer.apply(index.get().prefix()) + values(index.get(), key);
         } catch (SqlException | DateTimeException otherTypes) {
             // A scenario's initial ranges begin at integers, whatever the table's key is.
-            return ranges.print(key);
+            return printer.apply(key);
         }
     }
 
     /** The path below {@code prefix}, which {@code key} begins with. */
     String below(Key prefix, Key key) {
-        return full(key).substring(ranges.print(prefix).length());
+        return full(key).substring(printer.apply(prefix).length());
     }
 
     /**

@@ -51,6 +51,12 @@ public final class PreparedStatements {
             return types;
         }
 
+        /** Whether it is ROLLBACK TO, which runs in an aborted transaction. */
+        boolean isRollbackTo() {
+            return parsed.statement() instanceof Statement.Savepoint savepoint
+                    && savepoint.action() == Statement.SavepointAction.ROLL_BACK;
+        }
+
         /** Whether it ends a transaction, and so runs in an aborted one, too. */
         boolean isTransactionEnd() {
             return parsed.statement() instanceof Statement.Commit

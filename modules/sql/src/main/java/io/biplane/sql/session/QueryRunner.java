@@ -4,6 +4,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.StatusPort;
+import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -16,6 +17,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.KvConnection;
+import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
@@ -28,6 +30,7 @@ import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.plan.Distribution;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.plan.PlanStatistics;
+import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.SessionNeed;
 import io.biplane.sql.types.TimestampText;
@@ -87,10 +90,13 @@ final class QueryRunner {
      *
      * @param number 0 for the first
      * @param uncertainTo that of the first
+     * @param locking its transaction, if that has inherited locks from the try before
      */
-    private record Attempt(int number, Timestamp uncertainTo) {
-        Attempt next() {
-            return new Attempt(number + 1, uncertainTo);
+    private record Attempt(int number, Timestamp uncertainTo, Optional<KvTransaction> locking) {
+        /** The next try, which has the locks of {@code failed}. */
+        Attempt next(KvTransaction failed) {
+            Attempt next = new Attempt(number + 1, uncertainTo, Optional.empty());
+            return new Attempt(next.number(), uncertainTo, failed.restart(next.options(false)));
         }
 
         TxnOptions options(boolean isReadOnly) {
@@ -120,25 +126,79 @@ final class QueryRunner {
         Optional<TransactionScope.Open> open = transaction.open();
         if (open.isEmpty()) {
             Run run = new Run(request, parameters, view.statementStartMicros(), work, statistics);
-            return attempt(run, new Attempt(0, connection.uncertainTo()));
+            return attempt(run, new Attempt(0, connection.uncertainTo(), Optional.empty()));
         }
-        Run run = new Run(request, parameters, open.get().startMicros(), work, statistics);
-        return plans.plan(request, transaction.changedCatalog(), work).flatMap(compiled -> {
+        return inTransaction(
+                new Run(request, parameters, open.get().startMicros(), work, statistics), 0);
+    }
+
+    /**
+     * Runs a statement of the open transaction. After a conflict it runs again on a later snapshot,
+     * with the locks that it has, if that leaves the reads of earlier statements valid.
+     *
+     * @param attempt 0 for the first
+     */
+    private Promise<StatementResult> inTransaction(Run run, int attempt) {
+        PlanSource.Request request = run.request();
+        return plans.plan(request, transaction.changedCatalog(), run.work()).flatMap(compiled -> {
             PhysicalPlan plan = compiled.plan();
+            TransactionScope.Open open =
+                    transaction.open().orElseThrow(SqlSession.CLOSED::toException);
             PlanSource.checkColumns(request.described(), compiled.columns());
-            checkMayWrite(plan, request.statement(), open.get().isReadOnly());
+            checkMayWrite(compiled, request.statement(), open.isReadOnly());
             transaction.uses(plan.tables(), server.catalogCache().cached());
-            KvTransaction counting =
-                    new CountingTransaction(open.get().kv(), bounds.resources(work));
-            guard(transaction.toGuard(plan), counting);
-            server.catalogStore().readBy(counting, plan.tables());
-            return informed(
-                            compiled,
-                            transaction.changedCatalog(),
-                            work,
-                            () -> execute(plan.action(), context(run, compiled, counting, false)))
-                    .map(outcome -> result(compiled, request.statement(), outcome, work));
+            KvTransaction kv = new CountingTransaction(
+                    attempt == 0
+                            ? transaction.nextStatement(variables.lockTimeoutNanos())
+                            : open.kv(),
+                    bounds.resources(run.work()));
+            guard(transaction.toGuard(plan), kv);
+            server.catalogStore().readBy(kv, plan.tables());
+            KvSavepoint start = kv.savepoint();
+            Promise<StatementResult> result = execute(
+                            run, compiled, transaction.changedCatalog(), kv, false)
+                    .map(outcome -> {
+                        if (compiled.skipsLocked()) {
+                            start.forgetReads();
+                        }
+                        return result(compiled, request.statement(), outcome, run.work());
+                    })
+                    .recover(error -> retryFrom(start, run, attempt, error));
+            result.onComplete(outcome -> start.release());
+            return result;
         });
+    }
+
+    private Promise<StatementResult> retryFrom(
+            KvSavepoint start, Run run, int attempt, SqlError error) {
+        if (!mayRetry(attempt, error)) {
+            return Promise.failed(error);
+        }
+        return bounds.cancellation().orCancelled(start.retry()).flatMap(hasMoved -> {
+            if (!hasMoved || transaction.state() == SessionState.CLOSED) {
+                return Promise.failed(error);
+            }
+            run.work().addRetry();
+            return inTransaction(run, attempt + 1);
+        });
+    }
+
+    private Promise<PlanExecutor.Outcome> execute(
+            Run run,
+            CompiledPlan compiled,
+            Optional<CatalogSnapshot> ownCatalog,
+            KvTransaction kv,
+            boolean isImplicit) {
+        try {
+            return informed(
+                    compiled,
+                    ownCatalog,
+                    run.work(),
+                    () -> execute(
+                            compiled.plan().action(), context(run, compiled, kv, isImplicit)));
+        } catch (SqlException failure) {
+            return Promise.failed(failure.error());
+        }
     }
 
     /** A query AS OF SYSTEM TIME meets no conflict, so it is tried once. */
@@ -147,12 +207,8 @@ final class QueryRunner {
         KvTransaction kv = new CountingTransaction(then.kv(), bounds.resources(run.work()));
         return plans.plan(run.request(), catalog, run.work()).flatMap(compiled -> {
             PlanSource.checkColumns(run.request().described(), compiled.columns());
-            return informed(
-                            compiled,
-                            catalog,
-                            run.work(),
-                            () -> execute(
-                                    compiled.plan().action(), context(run, compiled, kv, true)))
+            checkMayWrite(compiled, run.request().statement(), true);
+            return execute(run, compiled, catalog, kv, true)
                     .map(outcome ->
                             result(compiled, run.request().statement(), outcome, run.work()));
         });
@@ -192,13 +248,13 @@ final class QueryRunner {
         return compiled.need() == SessionNeed.CATALOG
                 ? plans.newestCatalog(ownCatalog, work).flatMap(catalog -> {
                     view.use(catalog);
-                    return fetch(compiled.plan()).flatMap(done -> run.get());
+                    return fetch(compiled.plan(), catalog).flatMap(done -> run.get());
                 })
                 : run.get();
     }
 
     /** Reads the system tables of the plan whose rows are stored in the cluster. */
-    private Promise<?> fetch(PhysicalPlan plan) {
+    private Promise<?> fetch(PhysicalPlan plan, CatalogSnapshot catalog) {
         Promise<?> users = plan.tables().contains(CatalogTables.users())
                 ? bounds.cancellation().orCancelled(controlPlane.users())
                 : Promise.ready(true);
@@ -207,7 +263,8 @@ final class QueryRunner {
                 .flatMap(done -> fetch(
                         plan,
                         CatalogTables.schedules(),
-                        () -> controlPlane.jobs().schedules()));
+                        () -> controlPlane.jobs().schedules()))
+                .flatMap(done -> fetch(plan, CatalogTables.locks(), () -> lockRows(catalog)));
         for (StatusPort.Table table : StatusPort.Table.values()) {
             all = all.flatMap(done -> fetch(
                     plan,
@@ -215,6 +272,14 @@ final class QueryRunner {
                     () -> controlPlane.status().rows(table)));
         }
         return all;
+    }
+
+    private Promise<List<Object[]>> lockRows(CatalogSnapshot catalog) {
+        return controlPlane
+                .require(SystemPrivilege.VIEWACTIVITY)
+                .flatMap(allowed -> connection.locks())
+                .map(locks ->
+                        LockRows.of(locks, catalog, server.tenantPrefix(), connection::print));
     }
 
     private Promise<Boolean> fetch(
@@ -252,43 +317,58 @@ final class QueryRunner {
     private Promise<StatementResult> execute(Run run, CompiledPlan compiled, Attempt attempt) {
         PhysicalPlan plan = compiled.plan();
         PlanSource.checkColumns(run.request().described(), compiled.columns());
-        checkMayWrite(plan, run.request().statement(), variables.isReadOnly());
-        TxnOptions options = attempt.options(!plan.isWrite());
-        KvTransaction kv =
-                new CountingTransaction(connection.begin(options), bounds.resources(run.work()));
+        checkMayWrite(compiled, run.request().statement(), variables.isReadOnly());
+        boolean mayLock = plan.isWrite() || !compiled.locks().isEmpty();
+        KvTransaction kv = new CountingTransaction(
+                attempt.locking().orElseGet(() -> connection.begin(attempt.options(!mayLock))),
+                bounds.resources(run.work()));
+        if (mayLock) {
+            kv.setPriority(variables.priority());
+            kv.setLockTimeout(variables.lockTimeoutNanos());
+            transaction.runsImplicit(kv);
+        }
         if (plan.isWrite() && plan.tables().size() > 1) {
             guard(new ReadTables().before(plan, Collections.emptySet()), kv);
         }
         if (plan.tables().size() > 1) {
             server.catalogStore().readBy(kv, plan.tables());
         }
-        Promise<PlanExecutor.Outcome> executing;
-        try {
-            executing = informed(
-                    compiled,
-                    Optional.empty(),
-                    run.work(),
-                    () -> execute(plan.action(), context(run, compiled, kv, true)));
-        } catch (SqlException failure) {
-            executing = Promise.failed(failure.error());
-        }
-        Promise<PlanExecutor.Outcome> running = executing.recover(error -> {
-            kv.rollback();
-            return Promise.failed(error);
-        });
-        return running.flatMap(outcome -> commit(kv, plan).map(committed -> {
+        Promise<PlanExecutor.Outcome> running = execute(run, compiled, Optional.empty(), kv, true);
+        Promise<StatementResult> result =
+                running.flatMap(outcome -> commit(kv, compiled).map(committed -> {
                     if (committed instanceof CommitResult.Committed) {
                         return result(compiled, run.request().statement(), outcome, run.work());
                     }
                     throw commitError(plan, committed).toException();
-                }))
-                .recover(error -> retryOrFail(run, attempt, error));
+                }));
+        return result.recover(error -> {
+            boolean isOpen = running.outcome() instanceof Promise.Failure;
+            Optional<Attempt> next = mayRetry(attempt.number(), error)
+                    ? Optional.of(attempt.next(kv))
+                    : Optional.empty();
+            if (isOpen && next.flatMap(Attempt::locking).isEmpty()) {
+                kv.rollback();
+            }
+            return next.isPresent() ? retry(run, next.get()) : Promise.failed(error);
+        });
     }
 
-    private Promise<CommitResult> commit(KvTransaction kv, PhysicalPlan plan) {
-        return plan.isWrite()
-                ? transaction.await(kv, kv.commit(), bounds.cancellation())
-                : kv.commit();
+    private Promise<StatementResult> retry(Run run, Attempt attempt) {
+        run.work().addRetry();
+        attempt.locking().ifPresent(transaction::runsImplicit);
+        return attempt(run, attempt);
+    }
+
+    private Promise<CommitResult> commit(KvTransaction kv, CompiledPlan compiled) {
+        transaction.commitBegins();
+        if (!compiled.plan().isWrite()) {
+            return kv.commit();
+        }
+        if (compiled.skipsLocked()
+                || view.settings().defaultIsolation() == Isolation.READ_COMMITTED) {
+            kv.newSnapshot();
+        }
+        return transaction.await(kv, kv.commit(), bounds.cancellation());
     }
 
     private static Promise<PlanExecutor.Outcome> execute(
@@ -310,20 +390,22 @@ final class QueryRunner {
                 .orElseThrow(() -> new InvariantViolation("no error in " + result));
     }
 
-    private Promise<StatementResult> retryOrFail(Run run, Attempt attempt, SqlError error) {
-        boolean mayRetry = attempt.number() < variables.number(SessionVariables.AUTOMATIC_RETRIES);
-        if (!error.isRetryable() || !mayRetry || transaction.state() == SessionState.CLOSED) {
-            return Promise.failed(error);
-        }
-        run.work().addRetry();
-        return attempt(run, attempt.next());
+    private boolean mayRetry(int attempt, SqlError error) {
+        return error.isRetryable()
+                && attempt < variables.number(SessionVariables.AUTOMATIC_RETRIES)
+                && transaction.state() != SessionState.CLOSED;
     }
 
-    private static void checkMayWrite(PhysicalPlan plan, Statement statement, boolean isReadOnly) {
-        if (isReadOnly && plan.isWrite()) {
+    private static void checkMayWrite(
+            CompiledPlan compiled, Statement statement, boolean isReadOnly) {
+        boolean isWrite = compiled.plan().isWrite();
+        if (isReadOnly && (isWrite || !compiled.locks().isEmpty())) {
+            String what = isWrite
+                    ? verb(statement)
+                    : "SELECT " + compiled.locks().get(0).clause();
             throw new SqlException(
                     SqlState.READ_ONLY_TRANSACTION,
-                    "cannot execute " + verb(statement) + " in a read-only transaction");
+                    "cannot execute " + what + " in a read-only transaction");
         }
     }
 

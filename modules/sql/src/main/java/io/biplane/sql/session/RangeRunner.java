@@ -328,7 +328,7 @@ final class RangeRunner {
 
     private KeyLabels labels(Scope scope) {
         return new KeyLabels(
-                scope.ranges(), server.tenantPrefix(), scope.catalog().tables());
+                scope.ranges()::print, server.tenantPrefix(), scope.catalog().tables());
     }
 
     private <T> Promise<T> cancellable(Promise<T> promise) {

@@ -113,7 +113,8 @@ final class SchemaRunner {
         if (open.isEmpty()) {
             return attempt(statement, 0, work);
         }
-        KvTransaction kv = new CountingTransaction(open.get().kv(), bounds.resources(work));
+        KvTransaction kv = new CountingTransaction(
+                transaction.nextStatement(variables.lockTimeoutNanos()), bounds.resources(work));
         return authorized(statements(), statement, kv)
                 .flatMap(tag -> statements().catalog(kv).map(catalog -> {
                     transaction.catalogChanged(catalog, SchemaStatements.isReplacing(statement));

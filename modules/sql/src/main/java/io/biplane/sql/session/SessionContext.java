@@ -60,6 +60,10 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
         this.backendId = server.nextBackendId();
     }
 
+    SettingStatements settings() {
+        return settings;
+    }
+
     SessionVariables sessionVariables() {
         return variables;
     }

@@ -34,6 +34,11 @@ public interface SessionEnvironment {
         return 1;
     }
 
+    /** Whether READ COMMITTED may be used; otherwise it runs as SERIALIZABLE. */
+    default boolean allowsReadCommitted() {
+        return true;
+    }
+
     /** The release whose SQL is spoken. */
     default ClusterVersion release() {
         return Function.ALWAYS;

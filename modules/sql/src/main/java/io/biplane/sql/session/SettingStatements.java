@@ -1,7 +1,9 @@
 package io.biplane.sql.session;
 
+import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.variable.SessionVariables;
@@ -19,8 +21,13 @@ import java.util.Optional;
 final class SettingStatements {
     private final SessionVariables variables;
     private final TransactionScope transaction;
+    private final SessionEnvironment environment;
 
-    SettingStatements(SessionVariables variables, TransactionScope transaction) {
+    SettingStatements(
+            SessionVariables variables,
+            TransactionScope transaction,
+            SessionEnvironment environment) {
+        this.environment = environment;
         this.variables = variables;
         this.transaction = transaction;
     }
@@ -42,14 +49,11 @@ final class SettingStatements {
             return StatementResult.done("RESET", work);
         }
         if (statement instanceof Statement.SetTransaction set) {
-            set.isReadOnly().ifPresent(isReadOnly -> {
-                if (set.isForSession()) {
-                    String value = isReadOnly ? "on" : "off";
-                    set(new Name("default_transaction_read_only", 0), value, scope(false));
-                } else {
-                    transaction.setReadOnly(isReadOnly, set.position());
-                }
-            });
+            if (set.isForSession()) {
+                setDefaults(set.modes());
+            } else {
+                setModes(set.modes(), set.position());
+            }
             return StatementResult.done("SET", work);
         }
         Statement.SetVariable set = (Statement.SetVariable) statement;
@@ -68,11 +72,53 @@ final class SettingStatements {
 
     private void set(Name variable, String value, Scope scope) {
         variables.set(variable, value, scope);
-        if (variable.text()
-                .toLowerCase(Locale.ROOT)
-                .equals(SessionVariables.TRANSACTION_READ_ONLY)) {
-            transaction.setReadOnly(
-                    variables.isOn(SessionVariables.TRANSACTION_READ_ONLY), variable.position());
+        String name = variable.text().toLowerCase(Locale.ROOT);
+        if (name.equals(SessionVariables.TRANSACTION_READ_ONLY)) {
+            transaction.setReadOnly(variables.isOn(name), variable.position());
+        } else if (name.equals(SessionVariables.TRANSACTION_ISOLATION)) {
+            transaction.setIsolation(
+                    allowed(Isolation.named(variables.value(name)).orElseThrow()),
+                    variable.position());
+        } else if (name.equals(SessionVariables.TRANSACTION_PRIORITY)) {
+            transaction.setPriority(
+                    TxnPriority.valueOf(value.toUpperCase(Locale.ROOT)), variable.position());
+        }
+    }
+
+    /** Applies the modes of BEGIN or SET TRANSACTION, except its time. */
+    void setModes(Statement.TransactionModes modes, int position) {
+        modes.isolation().ifPresent(level -> transaction.setIsolation(allowed(level), position));
+        modes.priority().ifPresent(priority -> transaction.setPriority(priority, position));
+        modes.isReadOnly().ifPresent(isReadOnly -> transaction.setReadOnly(isReadOnly, position));
+    }
+
+    private void setDefaults(Statement.TransactionModes modes) {
+        modes.isolation().ifPresent(level -> setDefault("isolation", level.text()));
+        modes.priority().ifPresent(priority -> setDefault("priority", priority.text()));
+        modes.isReadOnly().ifPresent(isReadOnly -> setDefault("read_only", isReadOnly.toString()));
+    }
+
+    private void setDefault(String mode, String value) {
+        set(new Name("default_transaction_" + mode, 0), value, scope(false));
+    }
+
+    /** The level at which a transaction runs that names none. */
+    Isolation defaultIsolation() {
+        return allowed(variables.isolation());
+    }
+
+    private Isolation allowed(Isolation level) {
+        return level == Isolation.READ_COMMITTED && environment.allowsReadCommitted()
+                ? level
+                : Isolation.SERIALIZABLE;
+    }
+
+    /** To be called before each statement of the session. */
+    void statementBegins() {
+        if (transaction.open().isPresent()) {
+            variables.transactionRunsAt(transaction.isolation(), transaction.priority());
+        } else {
+            variables.transactionRunsAt(defaultIsolation(), variables.priority());
         }
     }
 

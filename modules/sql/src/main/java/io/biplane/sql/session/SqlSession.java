@@ -43,6 +43,12 @@ public final class SqlSession {
     public static final SqlError CLOSED =
             SqlError.of(SqlState.CONNECTION_EXCEPTION, "the session is closed");
 
+    /**
+     * Restarts after which no more errors are injected. Source: CockroachDB "Test transaction retry
+     * logic".
+     */
+    private static final int INJECTED_RESTARTS = 3;
+
     private final TenantSql server;
     private final SessionVariables variables;
     private final SettingStatements settings;
@@ -51,6 +57,7 @@ public final class SqlSession {
     private final PreparedStatements prepared = new PreparedStatements();
     private final ControlPlane controlPlane;
     private final StatementRunner runner;
+    private final SavepointStatements savepoints;
     private final Authorizer authorizer;
     private final StatementBounds bounds;
     private final SessionEvents events;
@@ -75,7 +82,7 @@ public final class SqlSession {
                 .forEach(role -> variables.userIsAdmin(role.isAdmin()));
         this.bounds =
                 new StatementBounds(server.memory(), server.limits().batchRows(), ports.yielding());
-        this.settings = new SettingStatements(variables, transaction);
+        this.settings = new SettingStatements(variables, transaction, server.environment());
         this.view = new SessionContext(server, variables, settings, prepared);
         variables.release(view.release());
         if (server.environment().readerTime().isPresent()) {
@@ -86,6 +93,7 @@ public final class SqlSession {
         this.authorizer = new Authorizer(user, controlPlane, variables, bounds);
         this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);
         this.events = new SessionEvents(controlPlane, transaction, variables, bounds);
+        this.savepoints = new SavepointStatements(transaction, variables, ports.kv(), runner);
     }
 
     /**
@@ -283,7 +291,8 @@ public final class SqlSession {
     }
 
     private void checkUsable(PreparedStatements.Prepared statement) {
-        if (!statement.isTransactionEnd()) {
+        if (!statement.isTransactionEnd()
+                && !(statement.isRollbackTo() && !transaction.isCommitted())) {
             transaction.checkUsable();
         }
     }
@@ -366,6 +375,7 @@ public final class SqlSession {
         isBusy = true;
         notices.clear();
         view.beginStatement();
+        settings.statementBegins();
         bounds.begin(variables.workmemBytes());
         Promise<StatementResult> running;
         try {
@@ -422,7 +432,10 @@ public final class SqlSession {
             }
             return statement instanceof Statement.Commit ? commit(work) : runner.rollback(work);
         }
-        transaction.checkUsable();
+        checkUsable(current);
+        if (statement instanceof Statement.Savepoint savepoint) {
+            return savepoints.run(savepoint, work);
+        }
         if (statement instanceof Statement.Execute execute) {
             return executeByStatement(execute, current.description().columns(), work);
         }
@@ -442,8 +455,10 @@ public final class SqlSession {
                 || statement instanceof Statement.ResetAll
                 || statement instanceof Statement.SetTransaction) {
             joinBatch();
-            if (statement instanceof Statement.SetTransaction set && set.asOf().isPresent()) {
-                return runner.readAt(set.asOf().get(), work).map(moved -> settings.set(set, work));
+            if (statement instanceof Statement.SetTransaction set
+                    && set.modes().asOf().isPresent()) {
+                return runner.readAt(set.modes().asOf().get(), work)
+                        .map(moved -> settings.set(set, work));
             }
             Optional<Name> database = SettingStatements.chosenDatabase(statement);
             return database.isPresent()
@@ -454,6 +469,7 @@ public final class SqlSession {
         if (statement instanceof Statement.ShowVariable show) {
             return Promise.ready(SettingStatements.show(show, variables, work));
         }
+        injectRetryError();
         if (statement instanceof ControlStatement control) {
             if (control.isChange()) {
                 transaction.endIfUntouched();
@@ -479,6 +495,17 @@ public final class SqlSession {
 
     private Promise<StatementResult> commit(WorkCounters work) {
         return events.commit(() -> runner.commit(work));
+    }
+
+    private void injectRetryError() {
+        if (transaction.open().isPresent()
+                && !transaction.isOfBatch()
+                && transaction.restartCount() < INJECTED_RESTARTS
+                && variables.isOn(SessionVariables.INJECT_RETRY_ERRORS)) {
+            throw TransactionScope.restart("injected by `" + SessionVariables.INJECT_RETRY_ERRORS
+                            + "` session variable")
+                    .toException();
+        }
     }
 
     private void joinBatch() {

@@ -302,7 +302,7 @@ final class StatementRunner {
 
     private Promise<StatementResult> begin(Statement.Begin begin, WorkCounters work) {
         // Evaluated first, so that a wrong time opens no transaction.
-        Optional<Timestamp> at = begin.asOf().map(past::time);
+        Optional<Timestamp> at = begin.modes().asOf().map(past::time);
         StatementResult begun = beginNow(begin, work);
         return at.isEmpty() ? Promise.ready(begun) : readAt(at.get(), work).map(then -> begun);
     }
@@ -320,7 +320,7 @@ final class StatementRunner {
 
     private StatementResult beginNow(Statement.Begin begin, WorkCounters work) {
         if (transaction.isOfBatch()) {
-            begin.isReadOnly().ifPresent(isReadOnly -> transaction.setReadOnly(isReadOnly, 0));
+            view.settings().setModes(begin.modes(), 0);
             transaction.keep();
             return StatementResult.done("BEGIN", work);
         }
@@ -328,7 +328,8 @@ final class StatementRunner {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
-        open(begin.isReadOnly().orElse(variables.isReadOnly()), false);
+        open(begin.modes().isReadOnly().orElse(variables.isReadOnly()), false);
+        view.settings().setModes(begin.modes(), 0);
         return StatementResult.done("BEGIN", work);
     }
 
@@ -345,25 +346,37 @@ final class StatementRunner {
     }
 
     private void open(boolean isReadOnly, boolean isOfBatch) {
-        transaction.begin(new TransactionScope.Open(
-                connection.begin(new TxnOptions(isReadOnly, false, 0)),
-                isReadOnly,
-                view.statementStartMicros(),
-                isOfBatch));
+        transaction.begin(
+                new TransactionScope.Open(
+                        connection.begin(new TxnOptions(isReadOnly, false, 0)),
+                        isReadOnly,
+                        view.statementStartMicros(),
+                        isOfBatch),
+                view.settings().defaultIsolation(),
+                variables.priority());
     }
 
     /** COMMIT: of an aborted transaction it rolls back, of none it does nothing. */
     Promise<StatementResult> commit(WorkCounters work) {
-        if (transaction.state() != SessionState.IN_TRANSACTION) {
+        if (transaction.state() != SessionState.IN_TRANSACTION || transaction.isCommitted()) {
             boolean isAborted = transaction.state() == SessionState.ABORTED;
-            transaction.end();
+            transaction.rollback();
             return Promise.ready(StatementResult.done(isAborted ? "ROLLBACK" : "COMMIT", work));
         }
+        try {
+            return commitOpen(work);
+        } finally {
+            transaction.end();
+        }
+    }
+
+    /** Commits the open transaction without leaving it. */
+    Promise<StatementResult> commitOpen(WorkCounters work) {
         boolean hasChangedCatalog = transaction.hasChangedCatalog();
         boolean hasReplaced = transaction.hasReplaced();
         List<QualifiedName> names = transaction.possiblyReusedNames();
-        KvTransaction kv = transaction.open().orElseThrow().kv();
-        transaction.end();
+        KvTransaction kv = transaction.nextStatement(variables.lockTimeoutNanos());
+        transaction.commitBegins();
         if (names.isEmpty()) {
             return commit(kv, hasChangedCatalog, hasReplaced, work);
         }
@@ -395,8 +408,9 @@ final class StatementRunner {
     }
 
     Promise<StatementResult> rollback(WorkCounters work) {
+        String tag = transaction.isCommitted() ? "COMMIT" : "ROLLBACK";
         transaction.rollback();
-        return Promise.ready(StatementResult.done("ROLLBACK", work));
+        return Promise.ready(StatementResult.done(tag, work));
     }
 
     /** Parameter types and columns of a statement that was just parsed. */

@@ -9,6 +9,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.privilege.ObjectPrivilege;
 
 import org.jspecify.annotations.NullMarked;
@@ -37,6 +38,11 @@ record TableUse(TableDescriptor table, ObjectPrivilege privilege) {
             }
         }
         return List.copyOf(uses);
+    }
+
+    /** Any locking clause needs UPDATE, because it can block writers. */
+    static TableUse of(PlanNode.Locked locked) {
+        return new TableUse(locked.table().descriptor(), UPDATE);
     }
 
     private static List<ObjectPrivilege> onFirstTable(Statement.Plannable statement) {

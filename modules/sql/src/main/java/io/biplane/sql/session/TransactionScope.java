@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -9,10 +10,14 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.CommitResult;
+import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.plan.PhysicalPlan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +40,23 @@ final class TransactionScope {
     record Open(KvTransaction kv, boolean isReadOnly, long startMicros, boolean isOfBatch) {}
 
     /** @param hasReplaced whether more has happened than that tables were made */
-    private record Changed(CatalogSnapshot catalog, boolean hasReplaced) {}
+    record Changed(CatalogSnapshot catalog, boolean hasReplaced) {}
+
+    /** What ROLLBACK TO restores here. */
+    record Mark(
+            Optional<Changed> changed,
+            Set<Long> madeTables,
+            ReadTables readTables,
+            boolean isReadOnly) {}
+
+    /** What has become of the open transaction's key-value transaction. */
+    private enum KvState {
+        OPEN,
+        /** Rolled back, or handed to a commit. */
+        ENDED,
+        /** By RELEASE SAVEPOINT cockroach_restart; the client has yet to send COMMIT. */
+        COMMITTED
+    }
 
     static final String SCHEMA_CHANGED = "the schema of a table has changed";
 
@@ -46,6 +67,17 @@ final class TransactionScope {
 
     /** Present in a transaction AS OF SYSTEM TIME. */
     private Optional<PastReads.Past> past = Optional.empty();
+
+    /** The transaction of a statement outside BEGIN that may hold locks, until it commits. */
+    private Optional<KvTransaction> implicit = Optional.empty();
+
+    private KvState kvState = KvState.ENDED;
+    private Isolation isolation = Isolation.SERIALIZABLE;
+    private TxnPriority priority = TxnPriority.NORMAL;
+    /** Oldest first. */
+    private final List<SavepointStatements.Saved> savepoints = new ArrayList<>();
+    /** How often the transaction has returned to {@code cockroach_restart}. */
+    private int restartCount;
 
     private final Set<Long> madeTables = new TreeSet<>();
     private final KnownTables knownTables = new KnownTables();
@@ -153,9 +185,14 @@ final class TransactionScope {
         return past;
     }
 
+    /** Whether the transaction has run a query or a schema change. */
+    boolean hasRunStatements() {
+        return knownTables.hasQueried || changed.isPresent();
+    }
+
     /** Fails with 25001 if the transaction's time can no longer be chosen. */
     void checkUnused() {
-        if (knownTables.hasQueried || changedCatalog().isPresent()) {
+        if (hasRunStatements() || past.isPresent()) {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION,
                     "AS OF SYSTEM TIME must be set once, before any query");
@@ -191,9 +228,132 @@ final class TransactionScope {
         changed = Optional.of(new Changed(catalog, isReplacing || hasReplaced()));
     }
 
-    void begin(Open transaction) {
+    void begin(Open transaction, Isolation level, TxnPriority rank) {
         open = Optional.of(transaction);
         state = SessionState.IN_TRANSACTION;
+        kvState = KvState.OPEN;
+        isolation = level;
+        priority = rank;
+        transaction.kv().setPriority(rank);
+    }
+
+    /** Of the open transaction. */
+    Isolation isolation() {
+        return isolation;
+    }
+
+    /** Of the open transaction. */
+    TxnPriority priority() {
+        return priority;
+    }
+
+    void setIsolation(Isolation level, int position) {
+        checkMayChange(level != isolation, "ISOLATION LEVEL", position);
+        isolation = level;
+    }
+
+    void setPriority(TxnPriority rank, int position) {
+        checkMayChange(rank != priority, "PRIORITY", position);
+        priority = rank;
+        open.ifPresent(transaction -> transaction.kv().setPriority(rank));
+    }
+
+    private void checkMayChange(boolean isDifferent, String mode, int position) {
+        if (isDifferent && hasRunStatements()) {
+            throw new SqlException(
+                    SqlState.ACTIVE_TRANSACTION,
+                    "SET TRANSACTION " + mode + " must be called before any query",
+                    position);
+        }
+    }
+
+    /**
+     * Precedes each statement and the commit. Under READ COMMITTED it begins a new snapshot, unless
+     * the transaction has changed the catalog: a schema change depends on all that it has read.
+     */
+    KvTransaction nextStatement(long lockTimeoutNanos) {
+        KvTransaction kv = open.orElseThrow().kv();
+        kv.setLockTimeout(lockTimeoutNanos);
+        if (isolation == Isolation.READ_COMMITTED && changedCatalog().isEmpty()) {
+            kv.newSnapshot();
+        }
+        return kv;
+    }
+
+    List<SavepointStatements.Saved> savepoints() {
+        return savepoints;
+    }
+
+    Mark mark() {
+        ReadTables copy = new ReadTables();
+        copy.copyFrom(readTables);
+        return new Mark(
+                changed, new TreeSet<>(madeTables), copy, open.orElseThrow().isReadOnly());
+    }
+
+    /** Returns to a savepoint, also from the aborted state. */
+    void restore(Mark mark) {
+        if (!changed.equals(mark.changed())) {
+            // It may hold descriptors that are undone here.
+            readTables.copyFrom(mark.readTables());
+        }
+        changed = mark.changed();
+        madeTables.retainAll(mark.madeTables());
+        madeTables.addAll(mark.madeTables());
+        boolean isReadOnly = mark.isReadOnly() || past.isPresent();
+        open = open.map(of -> new Open(of.kv(), isReadOnly, of.startMicros(), of.isOfBatch()));
+        state = SessionState.IN_TRANSACTION;
+    }
+
+    /** Begins the open transaction again. It keeps its locks if it still has them. */
+    void beginAgain(KvConnection connection) {
+        Open old = open.orElseThrow();
+        restartCount++;
+        forgetTables();
+        if (past.isPresent() && kvState == KvState.OPEN) {
+            return; // Its time is fixed, and it has nothing to undo.
+        }
+        past = Optional.empty();
+        TxnOptions options = new TxnOptions(old.isReadOnly(), false, restartCount);
+        Optional<KvTransaction> locking =
+                kvState == KvState.OPEN ? old.kv().restart(options) : Optional.empty();
+        if (locking.isEmpty()) {
+            endKv();
+        }
+        KvTransaction kv = locking.orElseGet(() -> connection.begin(options));
+        begin(new Open(kv, old.isReadOnly(), old.startMicros(), false), isolation, priority);
+    }
+
+    int restartCount() {
+        return restartCount;
+    }
+
+    /** Whether the key-value transaction can go on from a savepoint. */
+    boolean canResume() {
+        return kvState == KvState.OPEN && !open.orElseThrow().kv().isAborted();
+    }
+
+    /**
+     * A statement outside BEGIN runs in {@code kv}, which is rolled back if it or the session ends
+     * early.
+     */
+    void runsImplicit(KvTransaction kv) {
+        implicit = Optional.of(kv);
+    }
+
+    /** From here on a commit is responsible for ending the key-value transaction. */
+    void commitBegins() {
+        implicit = Optional.empty();
+        kvState = KvState.ENDED;
+    }
+
+    /** The transaction has committed, and stays open until the client ends it. */
+    void committed() {
+        kvState = KvState.COMMITTED;
+    }
+
+    boolean isCommitted() {
+        return kvState == KvState.COMMITTED;
     }
 
     /** Whether the open transaction ends with its batch. */
@@ -243,36 +403,65 @@ final class TransactionScope {
     void end() {
         open = Optional.empty();
         past = Optional.empty();
+        kvState = KvState.ENDED;
+        savepoints.clear();
+        restartCount = 0;
+        forgetTables();
+        state = SessionState.IDLE;
+    }
+
+    private void forgetTables() {
         changed = Optional.empty();
         madeTables.clear();
         readTables.clear();
         knownTables.used.clear();
         knownTables.hasQueried = false;
-        state = SessionState.IDLE;
     }
 
-    /** A statement failed: inside a transaction nothing goes on before its end. */
+    /**
+     * A statement failed: inside a transaction nothing goes on before its end or ROLLBACK TO. The
+     * locks are released at once unless there is a savepoint to return to.
+     */
     void statementFailed() {
-        if (state == SessionState.IN_TRANSACTION) {
-            open.ifPresent(transaction -> transaction.kv().rollback());
+        endImplicit();
+        if (state == SessionState.IN_TRANSACTION && !isCommitted()) {
+            if (savepoints.isEmpty()) {
+                endKv();
+            }
             state = SessionState.ABORTED;
         }
     }
 
     void rollback() {
-        if (state == SessionState.IN_TRANSACTION) {
-            open.ifPresent(transaction -> transaction.kv().rollback());
-        }
+        endKv();
         end();
     }
 
+    private void endKv() {
+        if (kvState == KvState.OPEN) {
+            kvState = KvState.ENDED;
+            open.orElseThrow().kv().rollback();
+        }
+    }
+
+    private void endImplicit() {
+        implicit.ifPresent(KvTransaction::rollback);
+        implicit = Optional.empty();
+    }
+
     void close() {
+        endImplicit();
         rollback();
         state = SessionState.CLOSED;
     }
 
-    /** Fails with 25P02 when only the end of the transaction is acceptable. */
+    /** Fails with 25P02 or 25000 when only the end of the transaction is acceptable. */
     void checkUsable() {
+        if (isCommitted()) {
+            throw new SqlException(
+                    SqlState.INVALID_TRANSACTION_STATE,
+                    "current transaction is committed, commands ignored until end of transaction block");
+        }
         if (state == SessionState.ABORTED) {
             throw new SqlException(
                     SqlState.IN_FAILED_TRANSACTION,
@@ -298,9 +487,7 @@ final class TransactionScope {
         return Optional.empty();
     }
 
-    /** 40001 as CockroachDB words it, so that clients' retry loops recognise it. */
     static SqlError restart(String reason) {
-        return SqlError.of(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + reason)
-                .hint("Run the whole transaction again.");
+        return SqlError.restart(reason).hint("Run the whole transaction again.");
     }
 }

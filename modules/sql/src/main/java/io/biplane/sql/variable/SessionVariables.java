@@ -1,9 +1,11 @@
 package io.biplane.sql.variable;
 
 import io.biplane.sql.admin.TenantIdentity;
+import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.plan.Distribution;
 import io.biplane.sql.types.style.TextSettings;
@@ -16,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The settings of one session: the map of current values. What every statement asks for is kept
@@ -31,6 +34,15 @@ public final class SessionVariables {
     /** Whether the transaction at the time reads only; sessions keep it. */
     public static final String TRANSACTION_READ_ONLY = "transaction_read_only";
 
+    /** The level of the open transaction, or else of the next one; sessions keep it. */
+    public static final String TRANSACTION_ISOLATION = "transaction_isolation";
+
+    /** Likewise, its priority. */
+    public static final String TRANSACTION_PRIORITY = "transaction_priority";
+
+    /** Whether statements in explicit transactions fail with 40001, to test a client's retries. */
+    public static final String INJECT_RETRY_ERRORS = "inject_retry_errors_enabled";
+
     /** The name of the current database. */
     public static final String DATABASE = "database";
 
@@ -44,6 +56,9 @@ public final class SessionVariables {
             boolean isReadOnly,
             long workmemBytes,
             long statementTimeoutMillis,
+            long lockTimeoutMillis,
+            Isolation isolation,
+            TxnPriority priority,
             TextSettings text) {}
 
     /** All values as they will be if the transaction rolls back, and if it commits. */
@@ -92,6 +107,7 @@ public final class SessionVariables {
                 "default_table_access_method|heap|WORD|heap",
                 "default_tablespace||TEXT",
                 "default_transaction_isolation|serializable|ISOLATION",
+                "default_transaction_priority|normal|WORD|low,normal,high",
                 "default_transaction_read_only|off|BOOLEAN",
                 "distsql|auto|WORD|off,auto,on,always",
                 "distsql_workmem|64 MiB|SIZE",
@@ -99,6 +115,7 @@ public final class SessionVariables {
                 "extra_float_digits|1|NUMBER",
                 "idle_in_session_timeout|0|DURATION",
                 "idle_in_transaction_session_timeout|0|DURATION",
+                "inject_retry_errors_enabled|off|BOOLEAN",
                 "integer_datetimes|on|READ_ONLY",
                 "intervalstyle|postgres|WORD|postgres,postgres_verbose,sql_standard,iso_8601",
                 "is_superuser|on|READ_ONLY",
@@ -120,6 +137,7 @@ public final class SessionVariables {
                 "synchronous_commit|on|WORD|on",
                 "timezone|UTC|TIME_ZONE",
                 "transaction_isolation|serializable|ISOLATION",
+                "transaction_priority|normal|WORD|low,normal,high",
                 "transaction_read_only|off|BOOLEAN",
                 "virtual_cluster_name||READ_ONLY",
                 "xmloption|content|WORD|content,document");
@@ -155,6 +173,9 @@ public final class SessionVariables {
                 areWritesForbidden || isOn("default_transaction_read_only"),
                 Units.bytes(value("distsql_workmem")).orElseThrow(),
                 number("statement_timeout"),
+                number("lock_timeout"),
+                Isolation.named(value("default_transaction_isolation")).orElseThrow(),
+                TxnPriority.valueOf(value("default_transaction_priority").toUpperCase(Locale.ROOT)),
                 text);
     }
 
@@ -194,6 +215,21 @@ public final class SessionVariables {
     /** How long a statement may run, 0 for ever. */
     public long statementTimeoutMillis() {
         return used.statementTimeoutMillis();
+    }
+
+    /** How long each wait for a lock may take, 0 for ever. */
+    public long lockTimeoutNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(used.lockTimeoutMillis());
+    }
+
+    /** The level that transactions ask for unless they name one. */
+    public Isolation isolation() {
+        return used.isolation();
+    }
+
+    /** The priority of transactions that name none. */
+    public TxnPriority priority() {
+        return used.priority();
     }
 
     /** What variable {@code distsql} says. Source: CockroachDB, "SET (session setting)". */
@@ -281,6 +317,18 @@ public final class SessionVariables {
         used = used(text());
     }
 
+    /** Returns an action that undoes whatever the open transaction sets from here on. */
+    public Runnable savepoint() {
+        TreeMap<String, String> saved = new TreeMap<>(values);
+        TreeMap<String, String> after =
+                new TreeMap<>(outcomes.map(Outcomes::after).orElse(values));
+        return () -> {
+            values = new TreeMap<>(saved);
+            outcomes = outcomes.map(set -> new Outcomes(set.before(), new TreeMap<>(after)));
+            used = used(text());
+        };
+    }
+
     /** The transaction is over: what it has set stays, or not. */
     public void transactionEnded(boolean isCommitted) {
         if (outcomes.isPresent()) {
@@ -311,6 +359,14 @@ public final class SessionVariables {
         if (!values.get(TRANSACTION_READ_ONLY).equals(value)) {
             values.put(TRANSACTION_READ_ONLY, value);
         }
+    }
+
+    /**
+     * What {@code transaction_isolation} and {@code transaction_priority} show until the next call.
+     */
+    public void transactionRunsAt(Isolation isolation, TxnPriority priority) {
+        values.put(TRANSACTION_ISOLATION, isolation.text());
+        values.put(TRANSACTION_PRIORITY, priority.text());
     }
 
     private static String key(Name name) {

@@ -1,10 +1,10 @@
 package io.biplane.sql.variable;
 
+import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.types.style.ClientEncoding;
 
 import java.util.List;
@@ -76,12 +76,13 @@ enum VariableType {
                 ClientEncoding.named(value)
                         .orElseThrow(() -> invalid(variable, value, "must be UTF8"))
                         .name();
-            case ISOLATION -> {
-                if (!lower.equals("serializable")) {
-                    throw Unsupported.ISOLATION_LEVEL.at(variable.position()).toException();
-                }
-                yield lower;
-            }
+            case ISOLATION ->
+                Isolation.named(lower)
+                        .orElseThrow(() -> invalid(
+                                variable,
+                                value,
+                                "requires an isolation level such as 'read committed'"))
+                        .text();
             case TIME_ZONE ->
                 TimeZones.shown(value)
                         .orElseThrow(() -> invalid(variable, value, "requires a time zone"));

@@ -19,6 +19,8 @@ import java.time.Duration;
 final class SessionTimeouts {
     private static final Setting<Duration> STATEMENT =
             Setting.duration("sql.defaults.statement_timeout", SettingScope.APPLICATION);
+    private static final Setting<Duration> LOCK =
+            Setting.duration("sql.defaults.lock_timeout", SettingScope.APPLICATION);
     private static final Setting<Duration> IDLE_IN_SESSION =
             Setting.duration("sql.defaults.idle_in_session_timeout", SettingScope.APPLICATION);
     private static final Setting<Duration> IDLE_IN_TRANSACTION = Setting.duration(
@@ -39,6 +41,7 @@ final class SessionTimeouts {
         this.timers = timers;
         this.session = session;
         begin("statement_timeout", STATEMENT, settings);
+        begin("lock_timeout", LOCK, settings);
         begin("idle_in_session_timeout", IDLE_IN_SESSION, settings);
         begin("idle_in_transaction_session_timeout", IDLE_IN_TRANSACTION, settings);
     }

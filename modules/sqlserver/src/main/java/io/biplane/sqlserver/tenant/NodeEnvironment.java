@@ -4,6 +4,8 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.route.FollowerReads;
 import io.biplane.settings.registry.LiveSettings;
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.session.SessionEnvironment;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
@@ -14,6 +16,14 @@ import java.util.Optional;
 /** Time and numbers for SQL: the machine's own clock, and row ids made of time and node. */
 final class NodeEnvironment implements SessionEnvironment {
     private static final long NANOS_PER_MICRO = 1_000L;
+
+    private static final Setting<Boolean> READ_COMMITTED =
+            Setting.bool("sql.txn.read_committed_isolation.enabled", SettingScope.APPLICATION);
+    /**
+     * Before this release the level is a preview and off. Source: CockroachDB "Read Committed
+     * Transactions".
+     */
+    private static final ClusterVersion READ_COMMITTED_SINCE = new ClusterVersion(24, 1);
 
     private final TenantServerSetup setup;
     private final ServerState state;
@@ -55,6 +65,12 @@ final class NodeEnvironment implements SessionEnvironment {
     @Override
     public int nodeId() {
         return setup.node().value();
+    }
+
+    @Override
+    public boolean allowsReadCommitted() {
+        return setup.binary().isAtLeast(READ_COMMITTED_SINCE)
+                && READ_COMMITTED.in(settings.current());
     }
 
     @Override

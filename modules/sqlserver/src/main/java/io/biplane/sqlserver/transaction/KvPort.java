@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchAnswer;
@@ -149,6 +150,11 @@ public final class KvPort implements KvConnection {
     }
 
     @Override
+    public String print(Key key) {
+        return KeyPrinter.print(key);
+    }
+
+    @Override
     public Promise<List<LockInfo>> locks() {
         return LockListing.of(this);
     }
@@ -224,11 +230,12 @@ public final class KvPort implements KvConnection {
     /** What a reply other than {@link BatchReply.Ok} means to a SQL client. */
     public static SqlError errorOf(BatchReply reply) {
         if (reply instanceof BatchReply.RefreshFailed) {
-            return retry("TransactionRetryError: retry txn (RETRY_SERIALIZABLE)");
+            return retry(retryError("RETRY_SERIALIZABLE"));
         }
         if (reply instanceof BatchReply.Uncertain uncertain) {
             return retry(
-                    "ReadWithinUncertaintyIntervalError: value at " + uncertain.at() + " in doubt");
+                    "ReadWithinUncertaintyIntervalError: read encountered previous write with future timestamp "
+                            + uncertain.at() + " within uncertainty interval");
         }
         if (reply instanceof BatchReply.Unauthorized refused) {
             boolean isNotServed = refused.message().startsWith("operation not allowed");
@@ -265,7 +272,7 @@ public final class KvPort implements KvConnection {
                             + " on row " + KeyPrinter.print(locked.key()));
         }
         if (reply instanceof BatchReply.TxnAborted aborted) {
-            return retry("TransactionAbortedError(" + aborted.reason() + ")");
+            return retry(abortedError(aborted));
         }
         if (reply instanceof BatchReply.Rejected rejected) {
             return SqlError.of(SqlState.UNCATEGORIZED, rejected.message());
@@ -289,7 +296,16 @@ public final class KvPort implements KvConnection {
         return error.state() == SqlState.UNCATEGORIZED && error.message().contains(GC_THRESHOLD);
     }
 
+    /** Source of these texts: CockroachDB "Transaction Retry Error Reference". */
+    static String retryError(String reason) {
+        return "TransactionRetryError: retry txn (" + reason + ")";
+    }
+
+    static String abortedError(BatchReply.TxnAborted aborted) {
+        return "TransactionAbortedError(" + aborted.reason() + ")";
+    }
+
     private static SqlError retry(String cause) {
-        return SqlError.of(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + cause);
+        return SqlError.restart(cause);
     }
 }

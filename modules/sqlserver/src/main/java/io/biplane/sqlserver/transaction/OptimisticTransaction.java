@@ -14,6 +14,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CommitResult;
+import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.Promise;
@@ -45,7 +46,18 @@ final class OptimisticTransaction implements KvTransaction {
     /** Versions of the descriptors that it has read by. */
     private final TreeMap<Key, Long> readBy = new TreeMap<>();
 
+    /**
+     * The written keys whose reads are no longer in {@link #readSpans}, with the times of those
+     * reads. The commit verifies them, which keeps keys unique under READ COMMITTED.
+     */
+    private final TreeMap<Key, Timestamp> readBeforeWrite = new TreeMap<>();
+
     private Snapshot snapshot = Snapshot.NOT_CHOSEN;
+
+    /**
+     * Counts the times that outstanding reads were abandoned; a reply to an older one is dropped.
+     */
+    private int generation;
 
     /** The first read, or a refresh, while it settles the instant; other reads wait for it. */
     private Optional<Promise<?>> choosing = Optional.empty();
@@ -201,9 +213,9 @@ final class OptimisticTransaction implements KvTransaction {
             Snapshot sent = snapshot;
             return send(requests, lock, sent).flatMap(reply -> onRead(requests, lock, sent, reply));
         }
-        Timestamp doubtEnd = options.uncertainTo().orElseGet(port::uncertainTo);
-        Promise<List<KvResponse>> read =
-                send(requests, lock, snapshot).map(reply -> onFirstRead(reply, doubtEnd));
+        Timestamp doubtEnd = doubtEnd();
+        Promise<List<KvResponse>> read = send(requests, lock, Snapshot.NOT_CHOSEN)
+                .map(reply -> onFirstRead(reply, doubtEnd));
         choosing = Optional.of(read);
         // A cancelled wait has no reply.
         read.onComplete(outcome -> choosing = choosing.filter(other -> other != read));
@@ -212,9 +224,25 @@ final class OptimisticTransaction implements KvTransaction {
 
     private Promise<BatchReply> send(
             List<KvRequest> requests, Optional<RowLock> lock, Snapshot at) {
-        return lock.isPresent()
-                ? locks.read(requests, lock.get(), at.readAt(), at.uncertainTo())
-                : port.send(requests, at.readAt(), at.uncertainTo());
+        return unlessAbandoned(
+                lock.isPresent()
+                        ? locks.read(requests, lock.get(), at.readAt(), at.uncertainTo())
+                        : port.send(requests, at.readAt(), at.uncertainTo()));
+    }
+
+    private <T> Promise<T> unlessAbandoned(Promise<T> read) {
+        int begun = generation;
+        return read.then(value -> {
+            if (generation != begun) {
+                throw new SqlException(SqlState.QUERY_CANCELED, "the read's statement is over");
+            }
+        });
+    }
+
+    private void abandonReads() {
+        generation++;
+        choosing = Optional.empty();
+        locks.cancelWaits();
     }
 
     private Promise<List<KvResponse>> onRead(
@@ -236,6 +264,7 @@ final class OptimisticTransaction implements KvTransaction {
      * still so. Source: CockroachDB {@code txnSpanRefresher}.
      */
     private Promise<Snapshot> refresh(Timestamp to, BatchReply cause) {
+        port.setup().clock().update(to);
         Snapshot next = new Snapshot(to, snapshot.uncertainTo().max(to));
         if (readSpans.isEmpty()) {
             snapshot = next;
@@ -245,8 +274,9 @@ final class OptimisticTransaction implements KvTransaction {
                 .map(reply -> responses(reply instanceof BatchReply.RefreshFailed ? cause : reply))
                 // An index or a table that is gone never changes.
                 .flatMap(unchanged -> check(readBy, leasedVersions()));
-        checked.onComplete(outcome -> choosing = Optional.empty());
-        Promise<Snapshot> moved = checked.map(changed -> {
+        int begun = generation;
+        checked.onComplete(outcome -> choosing = choosing.filter(other -> generation != begun));
+        Promise<Snapshot> moved = unlessAbandoned(checked).map(changed -> {
             if (changed.isPresent()) {
                 throw new SqlException(KvPort.errorOf(cause));
             }
@@ -285,9 +315,8 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public Timestamp fixReadTime() {
         if (choosing.isPresent()) {
-            throw new SqlException(
-                    SqlState.SERIALIZATION_FAILURE,
-                    "restart transaction: its timestamp was asked for while a read was moving it");
+            throw SqlError.restart("its timestamp was asked for while a read was moving it")
+                    .toException();
         }
         snapshot = snapshotOrNow();
         isFixed = true;
@@ -299,8 +328,96 @@ final class OptimisticTransaction implements KvTransaction {
             return snapshot;
         }
         Timestamp now = port.setup().clock().now();
-        return new Snapshot(
-                now, options.uncertainTo().orElseGet(port::uncertainTo).max(now));
+        return new Snapshot(now, doubtEnd().max(now));
+    }
+
+    /** A statement that runs again keeps the limit of its first try. */
+    private Timestamp doubtEnd() {
+        return snapshot.uncertainTo().isZero()
+                ? options.uncertainTo().orElseGet(port::uncertainTo)
+                : snapshot.uncertainTo();
+    }
+
+    @Override
+    public void newSnapshot() {
+        checkOpen();
+        abandonReads();
+        forgetReadsFrom(0);
+        snapshot = Snapshot.NOT_CHOSEN;
+        isFixed = false;
+    }
+
+    private void forgetReadsFrom(int index) {
+        List<Span> forgotten = readSpans.subList(index, readSpans.size());
+        for (Span span : forgotten) {
+            if (writes.covers(span.start()) && span.equals(Span.of(span.start()))) {
+                readBeforeWrite.put(span.start(), snapshot.readAt());
+            }
+        }
+        forgotten.clear();
+    }
+
+    @Override
+    public KvSavepoint savepoint() {
+        checkOpen();
+        return new Savepoint();
+    }
+
+    private final class Savepoint implements KvSavepoint {
+        private final WriteBuffer.Mark mark = writes.mark();
+        private final TreeMap<Key, Long> guardsThen = new TreeMap<>(guards);
+        private final TreeMap<Key, Long> readByThen = new TreeMap<>(readBy);
+        private final int readCount = readSpans.size();
+        private final boolean wasFixed = isFixed;
+
+        @Override
+        public void rollBack() {
+            checkOpen();
+            abandonReads();
+            for (Key key : writes.rollBackTo(mark)) {
+                // If it is a descriptor, the version that later statements have used is gone.
+                guards.compute(key, (same, version) -> guardsThen.get(key));
+                readBy.compute(key, (same, version) -> readByThen.get(key));
+                if (!writes.covers(key)) {
+                    readBeforeWrite.remove(key);
+                }
+            }
+        }
+
+        @Override
+        public Promise<Boolean> retry() {
+            // Without reads of its own, the statement has failed because earlier ones have changed.
+            boolean isHopeless = readCount > 0 && readSpans.size() == readCount;
+            if (stage != Unsent.OPEN
+                    || wasFixed
+                    || isHopeless
+                    || options.asOf().isPresent()
+                    || locks.isAborted()) {
+                return Promise.ready(false);
+            }
+            rollBack();
+            readSpans.subList(readCount, readSpans.size()).clear();
+            isFixed = false;
+            if (readCount == 0) {
+                snapshot = new Snapshot(Timestamp.ZERO, snapshot.uncertainTo());
+                return Promise.ready(true);
+            }
+            Timestamp now = port.setup().clock().now();
+            return refresh(now, new BatchReply.Uncertain(now))
+                    .map(moved -> true)
+                    .recover(error ->
+                            error.isRetryable() ? Promise.ready(false) : Promise.failed(error));
+        }
+
+        @Override
+        public void forgetReads() {
+            forgetReadsFrom(readCount);
+        }
+
+        @Override
+        public void release() {
+            writes.release();
+        }
     }
 
     @Override
@@ -486,6 +603,7 @@ final class OptimisticTransaction implements KvTransaction {
             return Promise.ready(new CommitResult.Conflict("the commit was given up"));
         }
         List<KvRequest> requests = refreshes();
+        readBeforeWrite.forEach((key, at) -> requests.add(new KvRequest.Refresh(Span.of(key), at)));
         requests.addAll(locks.refreshes(requests));
         requests.addAll(writes.requests());
         TxnId batch = port.setup().ids().nextTxn();
@@ -502,16 +620,16 @@ final class OptimisticTransaction implements KvTransaction {
             return new CommitResult.Committed(ok.at());
         }
         if (reply instanceof BatchReply.RefreshFailed) {
-            return new CommitResult.Conflict("RETRY_SERIALIZABLE");
+            return new CommitResult.Conflict(KvPort.retryError("RETRY_SERIALIZABLE"));
         }
         if (reply instanceof BatchReply.DeadlineExceeded) {
-            return new CommitResult.Conflict("RETRY_COMMIT_DEADLINE_EXCEEDED");
+            return new CommitResult.Conflict(KvPort.retryError("RETRY_COMMIT_DEADLINE_EXCEEDED"));
         }
         if (reply instanceof BatchReply.ConditionFailed failed) {
             return new CommitResult.KeyExists(failed.key());
         }
         if (reply instanceof BatchReply.TxnAborted aborted) {
-            return new CommitResult.Conflict(aborted.reason());
+            return new CommitResult.Conflict(KvPort.abortedError(aborted));
         }
         throw new SqlException(KvPort.errorOf(reply));
     }

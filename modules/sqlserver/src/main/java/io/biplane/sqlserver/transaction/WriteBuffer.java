@@ -4,6 +4,8 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.ScanPage;
 
 import java.util.ArrayList;
@@ -20,9 +22,84 @@ final class WriteBuffer {
     /** What is to become of one key. */
     private record Write(Optional<byte[]> value, boolean mustBeAbsent) {}
 
+    /** What a write has replaced; empty if the key was not in the buffer. */
+    private record Undo(Key key, Optional<Write> before) {}
+
+    /** A state to return to. */
+    record Mark(int undoCount, Optional<Key> insertClash) {}
+
+    /**
+     * Our choice: twice what a statement may hold by default. CockroachDB writes a full buffer out
+     * as intents, which needs sequence numbers.
+     */
+    private static final long BYTES_MAX = 128L << 20;
+
+    /** The objects around one key and value, on a JVM with compressed pointers. */
+    private static final int WRITE_OVERHEAD_BYTES = 128;
+
     private final TreeMap<Key, Write> writes = new TreeMap<>();
     /** First key inserted over a value written by this very transaction. */
     private Optional<Key> insertClash = Optional.empty();
+
+    /** Oldest first; empty while no mark is held. */
+    private final List<Undo> undo = new ArrayList<>();
+
+    private int markCount;
+    /** Of the writes, and of the replaced ones that {@link #undo} keeps. */
+    private long heldBytes;
+
+    /** From here until {@link #release}, writes can be undone. */
+    Mark mark() {
+        markCount++;
+        return new Mark(undo.size(), insertClash);
+    }
+
+    /** Called once for each mark. */
+    void release() {
+        if (--markCount == 0) {
+            undo.forEach(step ->
+                    step.before().ifPresent(old -> heldBytes -= bytes(step.key(), old)));
+            undo.clear();
+        }
+    }
+
+    /** Undoes the writes since {@code mark}, and returns their keys. */
+    List<Key> rollBackTo(Mark mark) {
+        List<Key> keys = new ArrayList<>();
+        while (undo.size() > mark.undoCount()) {
+            Undo step = undo.remove(undo.size() - 1);
+            heldBytes -= bytes(step.key(), writes.remove(step.key()));
+            step.before().ifPresent(old -> writes.put(step.key(), old));
+            keys.add(step.key());
+        }
+        insertClash = mark.insertClash();
+        return keys;
+    }
+
+    /** Fails with 53400, and changes nothing, if the buffer is full. */
+    private void set(Key key, Write write) {
+        if (heldBytes + bytes(key, write) > BYTES_MAX) {
+            throw SqlError.of(
+                            SqlState.CONFIGURATION_LIMIT_EXCEEDED,
+                            "the transaction has exceeded its write buffer of " + (BYTES_MAX >> 20)
+                                    + " MiB")
+                    .hint("Write the rows in several smaller transactions.")
+                    .toException();
+        }
+        Write before = writes.put(key, write);
+        heldBytes += bytes(key, write);
+        if (markCount > 0) {
+            undo.add(new Undo(key, Optional.ofNullable(before)));
+        } else if (before != null) {
+            heldBytes -= bytes(key, before);
+        }
+    }
+
+    private static long bytes(Key key, Write write) {
+        return (long) WRITE_OVERHEAD_BYTES
+                + key.length()
+                + (write.value().isPresent() ? write.value().get().length : 0);
+    }
 
     boolean isEmpty() {
         return writes.isEmpty();
@@ -61,7 +138,7 @@ final class WriteBuffer {
     void put(Key key, byte[] value) {
         Write before = writes.get(key);
         boolean mustBeAbsent = before != null && before.mustBeAbsent();
-        writes.put(key, new Write(Optional.of(value), mustBeAbsent));
+        set(key, new Write(Optional.of(value), mustBeAbsent));
     }
 
     /**
@@ -74,13 +151,13 @@ final class WriteBuffer {
             insertClash = Optional.of(key);
         }
         boolean mustBeAbsent = before == null || before.mustBeAbsent();
-        writes.put(key, new Write(Optional.of(value), mustBeAbsent));
+        set(key, new Write(Optional.of(value), mustBeAbsent));
     }
 
     void delete(Key key) {
         Write before = writes.get(key);
         boolean mustBeAbsent = before != null && before.mustBeAbsent();
-        writes.put(key, new Write(Optional.empty(), mustBeAbsent));
+        set(key, new Write(Optional.empty(), mustBeAbsent));
     }
 
     /** The batch's writes in key order. */

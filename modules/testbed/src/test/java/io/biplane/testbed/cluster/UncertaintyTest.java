@@ -85,6 +85,7 @@ class UncertaintyTest {
         run(reader, "SELECT v FROM t WHERE k = 1");
         run(writer, "UPDATE t SET v = 7 WHERE k = 2");
         run(writer, "UPDATE t SET v = 7 WHERE k = 1");
+        run(reader, "SELECT v FROM t WHERE k = 2");
         run(reader, "UPDATE t SET v = v + 1 WHERE k = 2");
         assertThat(refusal("COMMIT")).contains("40001");
     }
