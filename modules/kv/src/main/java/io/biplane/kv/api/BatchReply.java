@@ -73,8 +73,16 @@ public sealed interface BatchReply {
      */
     record BeforeGcThreshold(Timestamp readAt, Timestamp threshold) implements BatchReply {}
 
-    /** A value within the uncertainty interval was met at {@code at}: read again at or above it. */
-    record Uncertain(Timestamp at) implements BatchReply {}
+    /**
+     * A value within the uncertainty interval was met at {@code at}: read again at or above it.
+     *
+     * @param observed the leaseholder's clock
+     */
+    record Uncertain(Timestamp at, Optional<ObservedTimestamp> observed) implements BatchReply {
+        public Uncertain(Timestamp at) {
+            this(at, Optional.empty());
+        }
+    }
 
     /** The wall: the tenant may not do this. The text is the modelled system's. */
     record Unauthorized(String message) implements BatchReply {}

@@ -26,6 +26,7 @@ import java.util.Optional;
  *     history; see {@link KvRequest.Fence}
  * @param meta the transaction, if it holds locks or intents. The batch does not wait for those
  * @param locking with a strength, the batch needs {@code meta} and may hold only gets and scans
+ * @param observed clock readings that narrow the uncertainty of a read on those nodes
  */
 public record BatchRequest(
         TenantId tenant,
@@ -36,8 +37,10 @@ public record BatchRequest(
         Timestamp deadline,
         long epoch,
         Optional<TxnMeta> meta,
-        Locking locking) {
+        Locking locking,
+        List<ObservedTimestamp> observed) {
     public BatchRequest {
+        observed = List.copyOf(observed);
         requests = List.copyOf(requests);
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("a batch needs a request");
@@ -51,6 +54,20 @@ public record BatchRequest(
             throw new IllegalArgumentException(
                     "a locking read needs a transaction, and can only get and scan");
         }
+    }
+
+    /** A batch without observed timestamps. */
+    public BatchRequest(
+            TenantId tenant,
+            TxnId txn,
+            Timestamp readAt,
+            Timestamp uncertainTo,
+            List<KvRequest> requests,
+            Timestamp deadline,
+            long epoch,
+            Optional<TxnMeta> meta,
+            Locking locking) {
+        this(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, locking, List.of());
     }
 
     /** A batch that takes no lock. */
@@ -101,7 +118,16 @@ public record BatchRequest(
 
     public BatchRequest withEpoch(long token) {
         return new BatchRequest(
-                tenant, txn, readAt, uncertainTo, requests, deadline, token, meta, locking);
+                tenant,
+                txn,
+                readAt,
+                uncertainTo,
+                requests,
+                deadline,
+                token,
+                meta,
+                locking,
+                observed);
     }
 
     public BatchRequest withMeta(TxnMeta holder) {
@@ -114,12 +140,42 @@ public record BatchRequest(
                 deadline,
                 epoch,
                 Optional.of(holder),
-                locking);
+                locking,
+                observed);
     }
 
     public BatchRequest withLocking(Locking how) {
         return new BatchRequest(
-                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, how);
+                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, how, observed);
+    }
+
+    public BatchRequest withObserved(List<ObservedTimestamp> readings) {
+        return new BatchRequest(
+                tenant,
+                txn,
+                readAt,
+                uncertainTo,
+                requests,
+                deadline,
+                epoch,
+                meta,
+                locking,
+                readings);
+    }
+
+    /**
+     * The batch as the holder of {@code lease} evaluates it. Versions up to the lease's start stay
+     * uncertain, because another node's clock has given them their timestamps.
+     */
+    public BatchRequest narrowedUnder(Lease lease) {
+        for (ObservedTimestamp reading : observed) {
+            Timestamp limit = reading.at().max(lease.start()).max(readAt);
+            if (reading.node().equals(lease.holder()) && uncertainTo.isAfter(limit)) {
+                return new BatchRequest(
+                        tenant, txn, readAt, limit, requests, deadline, epoch, meta, locking);
+            }
+        }
+        return this;
     }
 
     /** Whether it locks the rows that it returns. */

@@ -12,6 +12,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.Locking;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 
@@ -50,6 +51,7 @@ public final class BatchCodec {
     private static final int HAS_EPOCH = 2;
     private static final int HAS_META = 4;
     private static final int HAS_LOCKING = 8;
+    private static final int HAS_OBSERVED = 16;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -70,7 +72,8 @@ public final class BatchCodec {
         out.u8((hasDeadline ? HAS_DEADLINE : 0)
                 | (batch.epoch() > 0 ? HAS_EPOCH : 0)
                 | (batch.meta().isPresent() ? HAS_META : 0)
-                | (hasLocking ? HAS_LOCKING : 0));
+                | (hasLocking ? HAS_LOCKING : 0)
+                | (batch.observed().isEmpty() ? 0 : HAS_OBSERVED));
         if (hasDeadline) {
             out.timestamp(batch.deadline());
         }
@@ -80,6 +83,11 @@ public final class BatchCodec {
         batch.meta().ifPresent(meta -> TxnCodec.write(out, meta));
         if (hasLocking) {
             LockCodec.write(out, batch.locking());
+        }
+        if (!batch.observed().isEmpty()) {
+            out.varint(batch.observed().size());
+            batch.observed()
+                    .forEach(reading -> out.varint(reading.node().value()).timestamp(reading.at()));
         }
     }
 
@@ -175,7 +183,7 @@ public final class BatchCodec {
             in.endSection(outer);
         }
         int flags = in.u8();
-        if (flags > (HAS_DEADLINE | HAS_EPOCH | HAS_META | HAS_LOCKING)) {
+        if (flags > (HAS_DEADLINE | HAS_EPOCH | HAS_META | HAS_LOCKING | HAS_OBSERVED)) {
             throw new CorruptDataException(Reason.MALFORMED, "unknown batch flags " + flags);
         }
         Timestamp deadline = (flags & HAS_DEADLINE) != 0 ? in.timestamp() : Timestamp.MAX;
@@ -183,8 +191,21 @@ public final class BatchCodec {
         Optional<TxnMeta> meta =
                 (flags & HAS_META) != 0 ? Optional.of(TxnCodec.readMeta(in)) : Optional.empty();
         Locking locking = (flags & HAS_LOCKING) != 0 ? LockCodec.readLocking(in) : Locking.NONE;
+        List<ObservedTimestamp> observed = new ArrayList<>();
+        for (int left = (flags & HAS_OBSERVED) != 0 ? in.count(2) : 0; left > 0; left--) {
+            observed.add(new ObservedTimestamp(new NodeId(in.varint32()), in.timestamp()));
+        }
         return new BatchRequest(
-                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, locking);
+                tenant,
+                txn,
+                readAt,
+                uncertainTo,
+                requests,
+                deadline,
+                epoch,
+                meta,
+                locking,
+                observed);
     }
 
     private static KvRequest readRequest(ByteReader in) {

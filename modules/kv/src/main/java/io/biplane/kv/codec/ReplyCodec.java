@@ -10,6 +10,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.RangeDescriptor;
 
 import java.util.ArrayList;
@@ -80,7 +81,10 @@ public final class ReplyCodec {
         } else if (reply instanceof BatchReply.BeforeGcThreshold late) {
             out.u8(BEFORE_GC_THRESHOLD).timestamp(late.readAt()).timestamp(late.threshold());
         } else if (reply instanceof BatchReply.Uncertain uncertain) {
-            out.u8(UNCERTAIN).timestamp(uncertain.at());
+            writeNode(
+                    out.u8(UNCERTAIN).timestamp(uncertain.at()),
+                    uncertain.observed().map(ObservedTimestamp::node));
+            uncertain.observed().ifPresent(reading -> out.timestamp(reading.at()));
         } else if (reply instanceof BatchReply.Waiting waiting) {
             LockCodec.writeHolders(out.u8(WAITING), waiting.holders());
         } else if (reply instanceof BatchReply.LockNotAvailable locked) {
@@ -187,7 +191,10 @@ public final class ReplyCodec {
             case DEADLINE_EXCEEDED -> new BatchReply.DeadlineExceeded(in.timestamp());
             case BEFORE_GC_THRESHOLD ->
                 new BatchReply.BeforeGcThreshold(in.timestamp(), in.timestamp());
-            case UNCERTAIN -> new BatchReply.Uncertain(in.timestamp());
+            case UNCERTAIN ->
+                new BatchReply.Uncertain(
+                        in.timestamp(),
+                        readNode(in).map(node -> new ObservedTimestamp(node, in.timestamp())));
             case WAITING -> new BatchReply.Waiting(LockCodec.readHolders(in));
             case LOCK_NOT_AVAILABLE -> new BatchReply.LockNotAvailable(in.varKey(), in.bool());
             case WRITE_TOO_OLD -> new BatchReply.WriteTooOld(in.varKey(), in.timestamp());

@@ -134,6 +134,11 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private final Coordinator coordinator;
     private final Pusher pusher;
     private final TreeMap<Long, Caller> callers = new TreeMap<>();
+    /**
+     * The leaseholder that has answered a batch, while its reply passes through the coordinator.
+     */
+    private final TreeMap<TxnId, NodeId> answeredBy = new TreeMap<>();
+
     private final TreeMap<Long, Locate> questions = new TreeMap<>();
     /** By attempt; empty while nobody follows requests. */
     private final TreeMap<Long, Question> asked = new TreeMap<>();
@@ -224,7 +229,12 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         coordinator.onSend(send.batch(), reply -> {
             asked.values().removeIf(question -> question.batch().equals(batch));
             services.reached(KvStage.FINISHED, batch, "");
-            send.replyTo().tell(BatchAnswer.of(send.requestId(), reply));
+            send.replyTo()
+                    .tell(new BatchAnswer(
+                            send.requestId(),
+                            reply,
+                            Optional.empty(),
+                            Optional.ofNullable(answeredBy.get(batch))));
         });
         return carryOut();
     }
@@ -336,7 +346,10 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                         answers,
                         route.mayProxy()));
             } else if (output instanceof RouterOutput.Finish finish) {
-                callers.remove(finish.sendId()).then().accept(finish.result());
+                Caller caller = callers.remove(finish.sendId());
+                finish.leaseholder().ifPresent(node -> answeredBy.put(caller.batch(), node));
+                caller.then().accept(finish.result());
+                answeredBy.remove(caller.batch());
             } else if (output instanceof RouterOutput.Waiting waiting) {
                 core.onWaitDecided(
                         waiting.sendId(),

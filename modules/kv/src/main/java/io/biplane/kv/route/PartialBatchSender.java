@@ -34,7 +34,8 @@ final class PartialBatchSender {
     }
 
     /** With an answer for the caller. */
-    record Answered(PartialBatch partial, BatchReply reply) implements Result {}
+    record Answered(PartialBatch partial, BatchReply reply, Optional<NodeId> leaseholder)
+            implements Result {}
 
     /** The range does not hold the keys; what is known instead is in the cache. */
     record Misrouted(PartialBatch partial) implements Result {}
@@ -285,7 +286,7 @@ final class PartialBatchSender {
                     new KvChange.ReadUncertain(partial.range().id())));
         }
         end(partial);
-        return Optional.of(new Answered(partial, surely(partial, reply)));
+        return Optional.of(new Answered(partial, surely(partial, reply), answer.leaseholder()));
     }
 
     /** The reply, unless it says that nothing was done and that is not sure. */

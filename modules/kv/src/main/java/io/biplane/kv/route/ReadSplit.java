@@ -133,7 +133,8 @@ final class ReadSplit {
                         // Of all reads, only a follower's depends on the epoch.
                         batch.isHistorical() ? batch.epoch() : 0,
                         batch.meta(),
-                        batch.locking()));
+                        batch.locking(),
+                        batch.observed()));
     }
 
     private static KvRequest piece(Item item, Span range) {

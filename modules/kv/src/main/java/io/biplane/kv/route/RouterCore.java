@@ -71,6 +71,8 @@ final class RouterCore {
         private long beganAtNanos;
         /** The partial batch that waits for a lock, until {@link #onWaitDecided}. */
         private Optional<PartialBatch> waiting = Optional.empty();
+        /** The leaseholder that has answered the whole batch. */
+        private Optional<NodeId> answeredBy = Optional.empty();
 
         private Optional<ReadSplit> split = Optional.empty();
         private int openParts;
@@ -367,6 +369,7 @@ final class RouterCore {
             onPiece(send, piece.part(), reply, nowNanos);
         } else {
             send.doubt = partial.doubt();
+            send.answeredBy = ((PartialBatchSender.Answered) result).leaseholder();
             finish(send, reply);
         }
     }
@@ -502,7 +505,7 @@ final class RouterCore {
     private void end(Send send, Routed result) {
         if (sends.remove(send.id) != null) {
             partials.cancel(send.id);
-            outputs.add(new RouterOutput.Finish(send.id, result));
+            outputs.add(new RouterOutput.Finish(send.id, result, send.answeredBy));
         }
     }
 

@@ -8,6 +8,7 @@ import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.txn.Routed;
 
 import java.util.List;
+import java.util.Optional;
 
 /** What the router wants done. */
 sealed interface RouterOutput {
@@ -19,8 +20,13 @@ sealed interface RouterOutput {
     record Route(RangeId range, NodeId target, BatchRequest batch, long attemptId, boolean mayProxy)
             implements RouterOutput {}
 
-    /** Tell the caller of {@code sendId} how its batch ended. */
-    record Finish(long sendId, Routed result) implements RouterOutput {}
+    /**
+     * Tell the caller of {@code sendId} how its batch ended.
+     *
+     * @param leaseholder who has answered, if the batch went to one range as a whole
+     */
+    record Finish(long sendId, Routed result, Optional<NodeId> leaseholder)
+            implements RouterOutput {}
 
     /** Tell the caller of {@code sendId} where its spans are. */
     record Located(long sendId, List<KvClient.Place> places) implements RouterOutput {}

@@ -12,6 +12,7 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Lease;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.ClockDoor;
@@ -380,8 +381,10 @@ final class Requests {
             release(ticket);
             return;
         }
-        Evaluation evaluation =
-                waits.evaluate(evaluator, execute.batch(), state.descriptor(), clock().now());
+        BatchRequest batch = execute.batch().observed().isEmpty()
+                ? execute.batch()
+                : leasing.lease().map(execute.batch()::narrowedUnder).orElseGet(execute::batch);
+        Evaluation evaluation = waits.evaluate(evaluator, batch, state.descriptor(), clock().now());
         if (needsLease) {
             context.observer().serves(context.self(), state, evaluation.at());
             if (context.services().isMeasuring()) {
@@ -469,6 +472,10 @@ final class Requests {
     private void carryOut(long ticket, Replica.Execute execute, Evaluation evaluation) {
         if (evaluation.reply() instanceof BatchReply.LockNotAvailable locked) {
             waits.add(execute, locked.key(), evaluation.blockedBy());
+            release(ticket);
+        } else if (evaluation.reply() instanceof BatchReply.Uncertain uncertain) {
+            ObservedTimestamp here = new ObservedTimestamp(context.self(), clock().now());
+            answer(execute, new BatchReply.Uncertain(uncertain.at(), Optional.of(here)));
             release(ticket);
         } else if (evaluation.effect().isEmpty()) {
             answer(execute, evaluation.reply());

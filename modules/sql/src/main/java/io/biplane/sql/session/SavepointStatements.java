@@ -32,20 +32,24 @@ final class SavepointStatements {
             String name,
             Optional<KvSavepoint> kv,
             TransactionScope.Mark mark,
-            Runnable variables) {}
+            Runnable variables,
+            Runnable events) {}
 
     private final TransactionScope transaction;
     private final SessionVariables variables;
+    private final SessionEvents events;
     private final KvConnection connection;
     private final StatementRunner runner;
 
     SavepointStatements(
             TransactionScope transaction,
             SessionVariables variables,
+            SessionEvents events,
             KvConnection connection,
             StatementRunner runner) {
         this.transaction = transaction;
         this.variables = variables;
+        this.events = events;
         this.connection = connection;
         this.runner = runner;
     }
@@ -90,7 +94,8 @@ final class SavepointStatements {
         Optional<KvSavepoint> kv = isRestart || transaction.past().isPresent()
                 ? Optional.empty()
                 : transaction.open().map(open -> open.kv().savepoint());
-        savepoints.add(new Saved(name.text(), kv, transaction.mark(), variables.savepoint()));
+        savepoints.add(new Saved(
+                name.text(), kv, transaction.mark(), variables.savepoint(), events.savepoint()));
         return "SAVEPOINT";
     }
 
@@ -143,6 +148,7 @@ final class SavepointStatements {
         releaseFrom(index + 1);
         transaction.restore(saved.mark());
         saved.variables().run();
+        saved.events().run();
         return "ROLLBACK";
     }
 }

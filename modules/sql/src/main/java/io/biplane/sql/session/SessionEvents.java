@@ -91,6 +91,12 @@ final class SessionEvents {
                         .orElseGet(() -> Promise.ready(result)));
     }
 
+    /** Returns an action that drops the events from here on. */
+    Runnable savepoint() {
+        Optional<Pending> saved = pending;
+        return () -> pending = saved;
+    }
+
     private List<EventSink.Event> ofOpenTransaction() {
         return pending.filter(kept -> transaction
                         .open()

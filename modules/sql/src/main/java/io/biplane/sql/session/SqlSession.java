@@ -93,7 +93,8 @@ public final class SqlSession {
         this.authorizer = new Authorizer(user, controlPlane, variables, bounds);
         this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);
         this.events = new SessionEvents(controlPlane, transaction, variables, bounds);
-        this.savepoints = new SavepointStatements(transaction, variables, ports.kv(), runner);
+        this.savepoints =
+                new SavepointStatements(transaction, variables, events, ports.kv(), runner);
     }
 
     /**

@@ -55,6 +55,9 @@ final class NaiveEvaluator {
         if (rel instanceof Rel.Table table) {
             return tables.get(table.table().name());
         }
+        if (rel instanceof Rel.Lock lock) {
+            return rows(lock.input());
+        }
         if (rel instanceof Rel.Values values) {
             return values.rows().stream().map(row -> values(row, NO_ROW)).toList();
         }

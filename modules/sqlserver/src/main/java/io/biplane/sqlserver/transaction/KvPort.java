@@ -2,6 +2,7 @@ package io.biplane.sqlserver.transaction;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
@@ -45,6 +46,9 @@ public final class KvPort implements KvConnection {
     private final Setup setup;
     private final ActorRef<BatchAnswer> answers;
     private final TreeMap<Long, Promise<BatchReply>> pending = new TreeMap<>();
+    /** By request, like {@link #pending}. */
+    private final TreeMap<Long, Consumer<NodeId>> observers = new TreeMap<>();
+
     private long lastRequestId;
     private int openCommits;
     /** Told the id of each batch as it is sent. */
@@ -197,11 +201,23 @@ public final class KvPort implements KvConnection {
         return promise;
     }
 
+    /**
+     * Reports the leaseholder that answers the request that was sent last, if that goes to one
+     * range.
+     */
+    void observeLast(Consumer<NodeId> observer) {
+        observers.put(lastRequestId, observer);
+    }
+
     /** Completes what waits for the answer. */
     public void onAnswer(BatchAnswer answer) {
         Promise<BatchReply> promise = pending.remove(answer.requestId());
         Invariant.check(
                 promise != null, () -> "answer to request " + answer.requestId() + " twice");
+        Consumer<NodeId> observer = observers.remove(answer.requestId());
+        if (observer != null) {
+            answer.leaseholder().ifPresent(observer);
+        }
         promise.complete(answer.reply());
     }
 
@@ -222,6 +238,7 @@ public final class KvPort implements KvConnection {
     public void abandon(SqlError error) {
         List<Promise<BatchReply>> waiting = new ArrayList<>(pending.values());
         pending.clear();
+        observers.clear();
         for (Promise<BatchReply> promise : waiting) {
             promise.fail(error);
         }

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -8,6 +9,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.error.SqlError;
@@ -40,6 +42,7 @@ final class OptimisticTransaction implements KvTransaction {
     private final KvPort port;
     private final TxnOptions options;
     private final HeldLocks locks;
+    private final ObservedTimestamps observed = new ObservedTimestamps();
     private final WriteBuffer writes = new WriteBuffer();
     private final List<Span> readSpans = new ArrayList<>();
     private final TreeMap<Key, Long> guards = new TreeMap<>();
@@ -211,11 +214,25 @@ final class OptimisticTransaction implements KvTransaction {
         }
         if (snapshot.isChosen()) {
             Snapshot sent = snapshot;
-            return send(requests, lock, sent).flatMap(reply -> onRead(requests, lock, sent, reply));
+            List<ObservedTimestamp> carried = observed.toSend();
+            return send(requests, lock, sent)
+                    .flatMap(reply -> lock.isEmpty()
+                                    && reply instanceof BatchReply.Uncertain uncertain
+                                    && observed.onUncertain(uncertain, carried)
+                            ? read(requests, lock)
+                            : onRead(requests, lock, sent, reply));
         }
         Timestamp doubtEnd = doubtEnd();
-        Promise<List<KvResponse>> read = send(requests, lock, Snapshot.NOT_CHOSEN)
-                .map(reply -> onFirstRead(reply, doubtEnd));
+        Promise<BatchReply> first = send(requests, lock, Snapshot.NOT_CHOSEN);
+        List<NodeId> chooser = new ArrayList<>(1);
+        if (!first.isComplete()) {
+            port.observeLast(chooser::add);
+        }
+        Promise<List<KvResponse>> read = first.map(reply -> {
+            List<KvResponse> responses = onFirstRead(reply, doubtEnd);
+            chooser.forEach(node -> observed.add(new ObservedTimestamp(node, snapshot.readAt())));
+            return responses;
+        });
         choosing = Optional.of(read);
         // A cancelled wait has no reply.
         read.onComplete(outcome -> choosing = choosing.filter(other -> other != read));
@@ -227,7 +244,8 @@ final class OptimisticTransaction implements KvTransaction {
         return unlessAbandoned(
                 lock.isPresent()
                         ? locks.read(requests, lock.get(), at.readAt(), at.uncertainTo())
-                        : port.send(requests, at.readAt(), at.uncertainTo()));
+                        : port.send(port.batch(requests, at.readAt(), at.uncertainTo())
+                                .withObserved(at.isChosen() ? observed.toSend() : List.of())));
     }
 
     private <T> Promise<T> unlessAbandoned(Promise<T> read) {
@@ -343,6 +361,7 @@ final class OptimisticTransaction implements KvTransaction {
         checkOpen();
         abandonReads();
         forgetReadsFrom(0);
+        observed.clear();
         snapshot = Snapshot.NOT_CHOSEN;
         isFixed = false;
     }

@@ -26,7 +26,13 @@ class UncertaintyTest {
         run(reader, "CREATE TABLE t (k INT8 PRIMARY KEY, v INT8)");
         run(writer, "INSERT INTO t VALUES (-1, 0)");
         run(writer, "INSERT INTO t VALUES (1, 0), (2, 0)");
+        beginUnobserved();
+    }
+
+    private void beginUnobserved() {
         run(reader, "BEGIN");
+        // A first read of two ranges observes no leaseholder's clock.
+        run(reader, "SELECT v FROM t WHERE k IN (-100, 100)");
     }
 
     @AfterEach
@@ -116,6 +122,8 @@ class UncertaintyTest {
     void when_whatWasReadByIsGone_then_theTransactionDoesNotMoveUp(String change) {
         run(writer, "CREATE TABLE a (k INT8 PRIMARY KEY, v INT8)");
         run(writer, "CREATE INDEX i ON a (v)");
+        run(reader, "ROLLBACK");
+        beginUnobserved();
         assertThat(run(reader, "SELECT k FROM a WHERE v = 1")).isEqualTo("[]");
         for (String statement : change.split("; ")) {
             run(writer, statement);
