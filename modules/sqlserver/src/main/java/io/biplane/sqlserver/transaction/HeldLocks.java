@@ -87,7 +87,21 @@ final class HeldLocks {
                 awaited.fail(((Promise.Failure<BatchReply>) outcome).error());
             }
         });
-        return awaited.then(reply -> isAborted |= reply instanceof BatchReply.TxnAborted);
+        return awaited.then(this::noteAbort);
+    }
+
+    /**
+     * Sends a plain read. It carries the identity, because its wait for an intent can be part of a
+     * deadlock.
+     */
+    Promise<BatchReply> send(BatchRequest read) {
+        return meta.isEmpty() || isOver
+                ? port.send(read)
+                : port.send(read.withMeta(meta.get())).then(this::noteAbort);
+    }
+
+    private void noteAbort(BatchReply reply) {
+        isAborted |= reply instanceof BatchReply.TxnAborted;
     }
 
     private TxnMeta identity(KvRequest first) {
@@ -162,8 +176,7 @@ final class HeldLocks {
         return readAt.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        port.send(port.batch(refreshes(List.of()), Timestamp.ZERO, Timestamp.ZERO)
-                                .withMeta(meta.orElseThrow())));
+                        send(port.batch(refreshes(List.of()), Timestamp.ZERO, Timestamp.ZERO)));
     }
 
     /** The commit with the transaction's identity. Its coordinator releases the locks. */

@@ -244,7 +244,7 @@ final class OptimisticTransaction implements KvTransaction {
         return unlessAbandoned(
                 lock.isPresent()
                         ? locks.read(requests, lock.get(), at.readAt(), at.uncertainTo())
-                        : port.send(port.batch(requests, at.readAt(), at.uncertainTo())
+                        : locks.send(port.batch(requests, at.readAt(), at.uncertainTo())
                                 .withObserved(at.isChosen() ? observed.toSend() : List.of())));
     }
 
@@ -288,7 +288,8 @@ final class OptimisticTransaction implements KvTransaction {
             snapshot = next;
             return Promise.ready(next);
         }
-        Promise<Optional<Key>> checked = port.send(refreshes(), next.readAt(), next.readAt())
+        Promise<Optional<Key>> checked = locks.send(
+                        port.batch(refreshes(), next.readAt(), next.readAt()))
                 .map(reply -> responses(reply instanceof BatchReply.RefreshFailed ? cause : reply))
                 // An index or a table that is gone never changes.
                 .flatMap(unchanged -> check(readBy, leasedVersions()));
