@@ -277,7 +277,9 @@ public final class Reasons {
             case CONNECT -> connect(step);
             case QUORUM -> machines.quorum(step);
             case LATCH -> latch(step);
-            case LOCK -> one(step, Kind.LOCK, "another transaction held a lock in " + step.about());
+            case LOCK ->
+                heldByUnknown(
+                        step, Kind.LOCK, "another transaction held a lock in " + step.about());
             case REFUSED -> refusals.refused(step);
             case LEASE -> refusals.onItsWay(step);
             case STAGE ->
@@ -456,16 +458,20 @@ public final class Reasons {
         return Chains.addsStep(befallen, chain) ? Chains.inTurn(chain, befallen) : chain;
     }
 
+    /** What the holder waited for is not known; what was done to the leaseholder's node is. */
+    private List<Cause> heldByUnknown(Step step, Kind kind, String text) {
+        List<Cause> chain = new ArrayList<>(one(step, kind, text));
+        troubles.step(step.host(), step.host(), false, step.fromNanos(), step.untilNanos())
+                .ifPresent(chain::add);
+        return chain;
+    }
+
     /** Who held the keys, and what those operations waited for meanwhile. */
     private List<Cause> latch(Step step) {
         List<Holder> holders = step.holders();
         String keys = " held the same keys of " + step.about();
         if (holders.isEmpty()) {
-            // No client's, so what they waited for is not known; what was done to their node is.
-            List<Cause> chain = new ArrayList<>(one(step, Kind.LATCH, "earlier operations" + keys));
-            troubles.step(step.host(), step.host(), false, step.fromNanos(), step.untilNanos())
-                    .ifPresent(chain::add);
-            return chain;
+            return heldByUnknown(step, Kind.LATCH, "earlier operations" + keys);
         }
         String who = holders.size() == 1
                 ? "an operation of " + holders.get(0).client() + keys
