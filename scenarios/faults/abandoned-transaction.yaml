@@ -17,7 +17,7 @@ load:
 compare: { clusters.east.virtual_clusters.main.settings."sql.defaults.idle_in_transaction_session_timeout": [0s, 2s] }
 
 timeline:
-  - { at: 1s, id: vanish, abandon_transaction: { node: n3, statement: "UPDATE kv SET v = -1 WHERE k = 1" } }
+  - { at: 1s, id: vanish, abandon_transaction: { node: n3, statement: "SELECT v FROM kv WHERE k = 1" } }
   - { after: vanish, wait: 3s, id: leave, drain: n3 }
 
 warmup: 0s
