@@ -32,7 +32,9 @@ class IntrusionTest {
 
     private static Stream<Class<?>> kinds(Class<?> type) {
         return type.isSealed()
-                ? Stream.of(type.getPermittedSubclasses()).flatMap(IntrusionTest::kinds)
+                ? Stream.of(type.getPermittedSubclasses())
+                        .flatMap(IntrusionTest::kinds)
+                        .distinct()
                 : Stream.of(type);
     }
 
@@ -81,6 +83,10 @@ class IntrusionTest {
     }
 
     private static boolean isAllowed(KvRequest request) {
+        if (request instanceof KvRequest.Stage stage
+                && !stage.writes().stream().allMatch(TenantSpans.keyspace(TENANT)::contains)) {
+            return false;
+        }
         boolean isLookUp = request instanceof KvRequest.Get || request instanceof KvRequest.Scan;
         return TenantSpans.keyspace(TENANT).contains(request.span())
                 || isLookUp && TenantSpans.addressing(TENANT).contains(request.span());
