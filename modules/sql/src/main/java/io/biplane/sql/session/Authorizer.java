@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Function;
 
 /**
  * Applies {@link ObjectRules} to the statements of one session. It caches the roles of the
@@ -94,31 +93,22 @@ final class Authorizer {
         return true;
     }
 
-    /** Applies {@code check}, which may throw 42501, with the user's roles as they are now. */
-    <T> Promise<T> check(CatalogSnapshot catalog, Function<ObjectRules, T> check) {
-        return isRoot
-                ? Promise.ready(catalog).map(all -> check.apply(rules(Principal.ROOT, all)))
-                : users().map(users -> check.apply(rules(own(users), catalog)));
-    }
-
-    /** Fails with 42501 unless the user may run the statement; otherwise returns the catalog. */
-    Promise<CatalogSnapshot> check(CatalogSnapshot catalog, RangeStatement statement) {
-        return isRoot
-                ? Promise.ready(catalog)
-                : check(catalog, rules -> {
-                    rules.check(statement);
-                    return catalog;
-                });
+    /**
+     * Fails with 42501 unless the user may run the statement. The catalogs are those of
+     * {@link ObjectRules}.
+     */
+    Promise<?> check(CatalogSnapshot catalog, CatalogSnapshot latest, RangeStatement statement) {
+        return users().then(users -> rules(own(users), catalog, latest).check(statement));
     }
 
     /** The same for a plan. */
-    Promise<CompiledPlan> check(CatalogSnapshot catalog, CompiledPlan plan) {
-        return allowsAtOnce(plan.uses(), catalog)
+    Promise<CompiledPlan> check(
+            CatalogSnapshot catalog, CatalogSnapshot latest, CompiledPlan plan) {
+        return cached.filter(known -> rules(known, catalog, latest).allows(plan.uses()))
+                        .isPresent()
                 ? Promise.ready(plan)
-                : check(catalog, rules -> {
-                    rules.check(plan.uses());
-                    return plan;
-                });
+                : users().then(users -> rules(own(users), catalog, latest).check(plan.uses()))
+                        .map(users -> plan);
     }
 
     /** Reads all users. */
@@ -134,6 +124,11 @@ final class Authorizer {
     }
 
     ObjectRules rules(Principal principal, CatalogSnapshot catalog) {
-        return new ObjectRules(principal, catalog, variables.database());
+        return rules(principal, catalog, catalog);
+    }
+
+    private ObjectRules rules(
+            Principal principal, CatalogSnapshot catalog, CatalogSnapshot latest) {
+        return new ObjectRules(principal, catalog, latest, variables.database());
     }
 }

@@ -41,7 +41,7 @@ final class FingerprintRunner {
     private final SessionVariables variables;
     private final PastReads past;
     private final StatementBounds bounds;
-    private final Authorizer authorizer;
+    private final PlanSource plans;
 
     FingerprintRunner(
             TenantSql server,
@@ -49,13 +49,13 @@ final class FingerprintRunner {
             SessionVariables variables,
             PastReads past,
             StatementBounds bounds,
-            Authorizer authorizer) {
+            PlanSource plans) {
         this.server = server;
         this.controlPlane = controlPlane;
         this.variables = variables;
         this.past = past;
         this.bounds = bounds;
-        this.authorizer = authorizer;
+        this.plans = plans;
     }
 
     static List<ResultColumn> columns(FingerprintStatement statement) {
@@ -82,8 +82,7 @@ final class FingerprintRunner {
                     RangeStatement.OfTable table =
                             ((FingerprintStatement.FromTable) statement).table();
                     return past.begin(at, work)
-                            .flatMap(then -> authorizer
-                                    .check(then.catalog(), statement)
+                            .flatMap(then -> plans.authorized(statement, then.catalog(), work)
                                     .flatMap(allowed -> indexes(port, table, then)));
                 })
                 .map(rows -> StatementResult.rows(

@@ -32,14 +32,17 @@ import java.util.Optional;
  * resolve is left to the statement, which reports it or has IF EXISTS. Source: "Required
  * privileges" on CockroachDB's page for each statement.
  *
+ * @param catalog resolves the statement's names; it may be that of the past, or of a transaction
+ * @param latest the server's catalog. Its grants hold where they are newer.
  * @param database the name of the session's
  */
 @NullMarked
-record ObjectRules(Principal user, CatalogSnapshot catalog, String database) {
+record ObjectRules(
+        Principal user, CatalogSnapshot catalog, CatalogSnapshot latest, String database) {
     /** Whether {@link #check(List)} passes. */
     boolean allows(List<TableUse> uses) {
         for (TableUse use : uses) {
-            TableDescriptor table = current(use);
+            TableDescriptor table = current(use.table());
             if (!table.acl().allows(user, use.privilege())
                     || !parent(table).access().schema().allows(user, USAGE)) {
                 return false;
@@ -49,12 +52,23 @@ record ObjectRules(Principal user, CatalogSnapshot catalog, String database) {
     }
 
     void check(List<TableUse> uses) {
-        uses.forEach(use -> of(current(use)).require(user, use.privilege()));
+        uses.forEach(use -> of(use.table()).require(user, use.privilege()));
     }
 
-    /** A read of the past goes by today's grants, unless its table has been dropped since. */
-    private TableDescriptor current(TableUse use) {
-        return catalog.table(use.table().id()).orElse(use.table());
+    /**
+     * A dropped table has the grants of the time that is read. Names are compared because an
+     * uncommitted table may share its id with one that another transaction has created.
+     */
+    private TableDescriptor current(TableDescriptor table) {
+        return latest.table(table.id())
+                .filter(now -> now.version() > table.version() && now.name().equals(table.name()))
+                .orElse(table);
+    }
+
+    private DatabaseDescriptor current(DatabaseDescriptor known) {
+        return latest.database(known.id())
+                .filter(now -> now.version() > known.version() && now.name().equals(known.name()))
+                .orElse(known);
     }
 
     void check(Statement.Schema statement) {
@@ -160,18 +174,22 @@ record ObjectRules(Principal user, CatalogSnapshot catalog, String database) {
         }
         Query.Name name =
                 ((RangeStatement.OfDatabase) target).name().orElse(new Query.Name(database, 0));
-        return Securable.of(TableNames.database(catalog, name));
+        return Securable.of(current(TableNames.database(catalog, name)));
     }
 
     /** Every use of a table needs USAGE on its schema. */
     private Securable of(TableDescriptor table) {
         DatabaseDescriptor parent = parent(table);
         Securable.schemaOf(parent).require(user, USAGE);
-        return Securable.of(parent, table);
+        return Securable.of(parent, current(table));
     }
 
-    /** A database that has been dropped since counts as one with the initial privileges. */
+    /**
+     * A database that was dropped just after planning counts as one with the initial privileges.
+     */
     private DatabaseDescriptor parent(TableDescriptor table) {
-        return catalog.database(table.databaseId()).orElse(DatabaseDescriptor.DEFAULT);
+        return catalog.database(table.databaseId())
+                .map(this::current)
+                .orElse(DatabaseDescriptor.DEFAULT);
     }
 }

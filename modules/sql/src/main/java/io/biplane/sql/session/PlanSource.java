@@ -2,6 +2,7 @@ package io.biplane.sql.session;
 
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -85,16 +86,13 @@ final class PlanSource {
     private final StatementBounds bounds;
 
     private final Authorizer authorizer;
-    private final TransactionScope transaction;
 
     PlanSource(
             TenantSql server,
             KvConnection connection,
             StatementBounds bounds,
-            Authorizer authorizer,
-            TransactionScope transaction) {
+            Authorizer authorizer) {
         this.authorizer = authorizer;
-        this.transaction = transaction;
         this.server = server;
         this.connection = connection;
         this.bounds = bounds;
@@ -126,7 +124,9 @@ final class PlanSource {
                 ? planned
                 : planned.flatMap(compiled -> compiled.uses().isEmpty()
                         ? Promise.ready(compiled)
-                        : present(work).flatMap(catalog -> authorizer.check(catalog, compiled)));
+                        : catalog(work)
+                                .flatMap(latest -> authorizer.check(
+                                        changedCatalog.orElse(latest), latest, compiled)));
     }
 
     /** A plan that is there at once was made from the leased copy of the catalog. */
@@ -138,11 +138,16 @@ final class PlanSource {
                 && authorizer.allowsAtOnce(cached.value().uses(), leased.get());
     }
 
-    /** The catalog whose grants hold now, also in a transaction that reads the past. */
-    private Promise<CatalogSnapshot> present(WorkCounters work) {
-        return transaction.hasChangedCatalog()
-                ? Promise.ready(transaction.changedCatalog().orElseThrow())
-                : catalog(work);
+    /**
+     * Returns {@code catalog}, which resolves the statement's names, if the user may run it now.
+     */
+    Promise<CatalogSnapshot> authorized(
+            RangeStatement statement, CatalogSnapshot catalog, WorkCounters work) {
+        return authorizer.isRoot()
+                ? Promise.ready(catalog)
+                : catalog(work)
+                        .flatMap(latest -> authorizer.check(catalog, latest, statement))
+                        .map(allowed -> catalog);
     }
 
     /**

@@ -57,7 +57,6 @@ final class RangeRunner {
     private final SessionVariables variables;
     private final PlanSource plans;
     private final StatementBounds bounds;
-    private final Authorizer authorizer;
 
     RangeRunner(
             TenantSql server,
@@ -65,15 +64,13 @@ final class RangeRunner {
             TransactionScope transaction,
             SessionVariables variables,
             PlanSource plans,
-            StatementBounds bounds,
-            Authorizer authorizer) {
+            StatementBounds bounds) {
         this.server = server;
         this.controlPlane = controlPlane;
         this.transaction = transaction;
         this.variables = variables;
         this.plans = plans;
         this.bounds = bounds;
-        this.authorizer = authorizer;
     }
 
     /** The query within a statement, if it has one. */
@@ -127,7 +124,7 @@ final class RangeRunner {
     /** The catalog, if the user may run the statement. */
     private Promise<CatalogSnapshot> authorized(RangeStatement statement, WorkCounters work) {
         return plans.newestCatalog(transaction.changedCatalog(), work)
-                .flatMap(catalog -> authorizer.check(catalog, statement));
+                .flatMap(catalog -> plans.authorized(statement, catalog, work));
     }
 
     /** What one statement works with. */

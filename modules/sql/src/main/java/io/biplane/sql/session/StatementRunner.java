@@ -77,13 +77,12 @@ final class StatementRunner {
         this.variables = view.sessionVariables();
         this.view = view;
         this.bounds = bounds;
-        this.plans = new PlanSource(server, connection, bounds, authorizer, transaction);
+        this.plans = new PlanSource(server, connection, bounds, authorizer);
         this.past = new PastReads(server, connection, transaction, view, bounds);
         this.queries = new QueryRunner(server, ports, transaction, view, plans, past, bounds);
-        this.ranges = new RangeRunner(
-                server, controlPlane, transaction, variables, plans, bounds, authorizer);
+        this.ranges = new RangeRunner(server, controlPlane, transaction, variables, plans, bounds);
         this.fingerprints =
-                new FingerprintRunner(server, controlPlane, variables, past, bounds, authorizer);
+                new FingerprintRunner(server, controlPlane, variables, past, bounds, plans);
         this.schema = new SchemaRunner(server, ports, transaction, view, plans, bounds, authorizer);
     }
 

@@ -105,6 +105,40 @@ class ObjectPrivilegesTest {
     }
 
     @Test
+    void when_aTransactionHasAnOlderCatalog_then_itGoesByTheLatestGrants() {
+        String fingerprints = "SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE t";
+        String[][] cases = {
+            {"BEGIN AS OF SYSTEM TIME '-1s'", fingerprints, "SELECT"},
+            {"BEGIN AS OF SYSTEM TIME '-1s'", "SHOW RANGES FROM TABLE t", "ZONECONFIG"},
+            {"RESET ALL", "SELECT * FROM [" + fingerprints + "] AS OF SYSTEM TIME '-1s'", "SELECT"},
+            {"BEGIN; CREATE TABLE mine (k INT8 PRIMARY KEY)", "SELECT v FROM t", "SELECT"}
+        };
+        for (String[] row : cases) {
+            run(root, "GRANT ALL ON t TO ada");
+            sessions.test.runFor(2);
+            run(ada, row[0].split("; "));
+            run(ada, row[1]);
+            run(root, "REVOKE ALL ON t FROM ada");
+            assertThat(answer(ada, row[1])).as(row[1]).isEqualTo(lacks(row[2], "relation t"));
+            run(ada, "ROLLBACK");
+        }
+    }
+
+    @Test
+    void when_aDatabaseIsDropped_then_itsPastIsClosedToThoseWithoutUsage() {
+        run(
+                root,
+                "CREATE DATABASE d",
+                "CREATE TABLE d.u (k INT8 PRIMARY KEY)",
+                "GRANT SELECT ON d.u TO ada",
+                "REVOKE USAGE ON SCHEMA d.public FROM public");
+        sessions.test.runFor(10);
+        run(root, "DROP DATABASE d CASCADE");
+        assertThat(answer(ada, "SELECT k FROM d.u AS OF SYSTEM TIME '-5s'"))
+                .isEqualTo(lacks("USAGE", "schema public"));
+    }
+
+    @Test
     void when_aUserOwnsATable_then_itGrantsAndCannotBeDroppedUntilItHasNothing() {
         TestClient bob = sessions.newUser("bob", "n3");
         run(ada, "CREATE TABLE mine (k INT8 PRIMARY KEY)", "GRANT SELECT ON mine TO bob");
