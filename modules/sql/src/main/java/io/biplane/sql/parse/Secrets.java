@@ -22,8 +22,9 @@ public final class Secrets {
     private Secrets() {}
 
     public static String redact(String sql) {
+        String withoutSources = UriLiterals.replace(sql, password -> "redacted").sql();
         String withoutPasswords =
-                PasswordLiterals.replace(sql, password -> MASK).sql();
+                PasswordLiterals.replace(withoutSources, password -> MASK).sql();
         return ASSIGNMENT
                 .matcher(UriCredentials.redact(withoutPasswords))
                 .replaceFirst("$1 '" + MASK + "'");

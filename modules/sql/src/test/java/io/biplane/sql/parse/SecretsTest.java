@@ -13,6 +13,9 @@ class SecretsTest {
                 "ALTER USER ada PASSWORD hunter2",
                 "BACKUP INTO 's3://b/p?AWS_SECRET_ACCESS_KEY=hunter2'",
                 "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2@east'",
+                "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2?x@east'",
+                "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'postgresql://u:my hunter2@east'",
+                "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'host=east password=hunter2'",
                 "set cluster setting enterprise.license to 'hunter2'",
                 "ALTER VIRTUAL CLUSTER ALL SET CLUSTER SETTING server.oidc_authentication.\"client_secret\"='hunter2"
             })
