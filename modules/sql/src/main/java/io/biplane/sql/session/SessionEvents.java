@@ -29,7 +29,8 @@ import java.util.function.Supplier;
 @NullMarked
 final class SessionEvents {
     /** The first words of the command tags that are logged. */
-    private static final List<String> VERBS = List.of("ALTER", "CREATE", "DROP", "GRANT", "REVOKE");
+    private static final List<String> VERBS =
+            List.of("ALTER", "CREATE", "DROP", "GRANT", "REASSIGN", "REVOKE");
 
     private final ControlPlane controlPlane;
     private final TransactionScope transaction;

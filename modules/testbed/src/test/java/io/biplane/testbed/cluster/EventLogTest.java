@@ -39,6 +39,7 @@ class EventLogTest {
                 "SHOW TABLES",
                 "CREATE USER ada PASSWORD 'hunter2'",
                 "GRANT SYSTEM VIEWJOB TO ada",
+                "REASSIGN OWNED BY root TO ada",
                 "ALTER TABLE t CONFIGURE ZONE USING gc.ttlseconds = 600",
                 "SET CLUSTER SETTING server.oidc_authentication.client_secret = 'hunter2'")) {
             assertThat(client.execute(sql).error()).as(sql).isEmpty();
@@ -54,10 +55,11 @@ class EventLogTest {
                         "[create_table]",
                         "[create_role]",
                         "[grant]",
+                        "[reassign_owned_by]",
                         "[set_zone_config]",
                         "[set_cluster_setting]");
         assertThat(test.rows("main", "SELECT \"reportingID\", info::jsonb FROM system.eventlog"))
-                .hasSize(5)
+                .hasSize(6)
                 .allMatch(row -> row.startsWith("[2, "));
         assertThat(String.join("\n", test.rows("main", "SELECT info FROM system.eventlog")))
                 .contains("\"User\": \"root\"", "CREATE TABLE t (", "PASSWORD '*****'")
