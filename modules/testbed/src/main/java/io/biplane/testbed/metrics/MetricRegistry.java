@@ -36,8 +36,11 @@ public final class MetricRegistry {
     /** By host. */
     private final TreeMap<String, NodeMeters> processes = new TreeMap<>();
 
-    /** The type of each paused job, by virtual cluster and job id. */
-    private final TreeMap<String, TreeMap<Long, String>> paused = new TreeMap<>();
+    /** The id of the virtual cluster that last served under each name. */
+    private final TreeMap<String, Long> ids = new TreeMap<>();
+
+    /** The type of each paused job, by the ids of its virtual cluster and of the job. */
+    private final TreeMap<Long, TreeMap<Long, String>> paused = new TreeMap<>();
 
     /** @param servers by virtual cluster */
     private record NodeMeters(StoreMeters store, TreeMap<String, ServerMeters> servers) {}
@@ -93,6 +96,7 @@ public final class MetricRegistry {
         } else if (change instanceof SqlServerChange.SessionClosed closed) {
             server(host, closed.virtualCluster()).ifPresent(server -> server.onSession(false));
         } else if (change instanceof SqlServerChange.TenantStarted started) {
+            ids.put(started.name(), started.tenant().value());
             process(host).servers().put(started.name(), new ServerMeters());
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
             process(host).servers().remove(stopped.name());
@@ -111,7 +115,7 @@ public final class MetricRegistry {
     }
 
     private TreeMap<Long, String> pausedIn(String virtualCluster) {
-        return paused.computeIfAbsent(virtualCluster, any -> new TreeMap<>());
+        return paused.computeIfAbsent(ids.getOrDefault(virtualCluster, 0L), any -> new TreeMap<>());
     }
 
     private void onMeasurement(String host, Measurement measurement) {

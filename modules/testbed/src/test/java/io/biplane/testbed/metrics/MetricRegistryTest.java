@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.ClusterConfig;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -136,6 +138,34 @@ class MetricRegistryTest {
         cluster.node("n1").restart();
         assertThat(cluster.runUntilReady(60 * SECOND)).isTrue();
         assertThat(scrape(Exposition.VARS, "one")).as("a new process").isEqualTo(atStart);
+    }
+
+    @Test
+    void when_aNameGoesToAnotherCluster_then_pausedJobsStayWithTheirOwn() {
+        boot(cluster);
+        run("one", "CREATE TABLE t (k INT8 PRIMARY KEY)");
+        run("one", "DROP TABLE t");
+        run("one", "PAUSE JOBS SELECT job_id FROM [SHOW JOBS]");
+        String paused = "jobs_schema_change_gc_currently_paused";
+        assertThat(sum(paused, "one")).isOne();
+
+        run("system", "ALTER VIRTUAL CLUSTER one STOP SERVICE");
+        run("system", "ALTER VIRTUAL CLUSTER one RENAME TO old");
+        run("system", "CREATE VIRTUAL CLUSTER one");
+        run("system", "ALTER VIRTUAL CLUSTER one START SERVICE SHARED");
+        run("system", "ALTER VIRTUAL CLUSTER old START SERVICE SHARED");
+
+        assertThat(List.of(sum(paused, "one"), sum(paused, "old"))).containsExactly(0L, 1L);
+    }
+
+    private void run(String virtualCluster, String sql) {
+        List<StatementResult> results = new ArrayList<>();
+        cluster.runSql(virtualCluster, sql, results::add);
+        sim.runFor(3 * SECOND);
+        assertThat(results)
+                .as(sql)
+                .singleElement()
+                .matches(result -> result.error().isEmpty());
     }
 
     /** The first leaves no node live; the second has a live node where a replica was. */
