@@ -87,6 +87,9 @@ class MigrationsTest {
             assertThat(test.rows("system", "SHOW CLUSTER SETTING version"))
                     .containsExactly("[25.1]");
             assertThat(finalized).isEmpty();
+            assertThat(test.error("main", FINALIZE))
+                    .as("the system comes first")
+                    .contains("25.1");
 
             test.rows("system", "RESUME JOB " + job);
             test.runUntil(() -> !finalized.isEmpty(), 10);
