@@ -32,6 +32,7 @@ class DroppedUsersTest {
         run("SET CLUSTER SETTING server.host_based_authentication.configuration"
                 + " = 'host all all all trust'");
         run("CREATE TABLE t (k INT8 PRIMARY KEY)");
+        run("GRANT ALL ON t TO public");
         test.runFor(2);
         run("CREATE USER ann");
     }
