@@ -3,6 +3,7 @@ package io.biplane.gateway.secret;
 import io.biplane.base.redact.UriCredentials;
 import io.biplane.gateway.console.Console;
 import io.biplane.sql.parse.PasswordLiterals;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.parse.UriLiterals;
 import io.biplane.sql.user.ScramVerifier;
 
@@ -11,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Replaces the passwords in SQL text and prompt lines by their verifiers, and those in replication
- * URIs by stand-ins. Redacts the credentials in storage URIs. Any thread.
+ * URIs by stand-ins. Redacts the credentials in storage URIs and the values of secret settings. Any
+ * thread.
  */
 public final class Passwords {
     /** Where a statement that may set a password begins in the YAML of a {@code \fault} step. */
@@ -55,7 +57,8 @@ public final class Passwords {
     }
 
     static PasswordLiterals.Replaced replaceInSql(String sql, StandIns standIns) {
-        PasswordLiterals.Replaced uris = UriLiterals.replace(sql, standIns::of);
+        PasswordLiterals.Replaced uris =
+                UriLiterals.replace(Secrets.maskSettingValues(sql), standIns::of);
         PasswordLiterals.Replaced all = PasswordLiterals.replace(uris.sql(), Passwords::verifier);
         return new PasswordLiterals.Replaced(all.sql(), uris.hasParameter() || all.hasParameter());
     }

@@ -2,10 +2,19 @@ package io.biplane.sql.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
+    @Test
+    void when_aScriptSetsASecret_then_onlyThatValueIsMasked() {
+        String script = "SELECT '😀'; SET CLUSTER SETTING enterprise.LICENSE TO '%s';"
+                + " SELECT 'SET CLUSTER SETTING enterprise.license = ''kept'''";
+        assertThat(Secrets.maskSettingValues(script.formatted("hunter2")))
+                .isEqualTo(script.formatted(Secrets.MASK));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
