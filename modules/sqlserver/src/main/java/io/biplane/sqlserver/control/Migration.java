@@ -17,7 +17,6 @@ import io.biplane.sqlserver.record.SystemTables;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,8 +45,7 @@ public enum Migration {
     private static final String NEW_TIME_ZONE = "ui.default_timezone";
 
     /** The enumeration stores its values in lower case, and zone names are case-sensitive. */
-    private static final Map<String, String> ZONE_NAMES =
-            Map.of("etc/utc", "Etc/UTC", "america/new_york", "America/New_York");
+    private static final List<String> ZONE_NAMES = List.of("Etc/UTC", "America/New_York");
 
     /** Stored in job rows and in {@code system.migrations}, so it never changes. */
     private final int step;
@@ -123,7 +121,10 @@ public enum Migration {
                 .then(rows -> rows.get(0)
                         .filter(old -> rows.get(1).isEmpty())
                         .map(RowCodec::decodeOne)
-                        .ifPresent(zone -> transaction.put(
-                                target, RowCodec.encode(ZONE_NAMES.getOrDefault(zone, zone)))));
+                        .map(zone -> ZONE_NAMES.stream()
+                                .filter(zone::equalsIgnoreCase)
+                                .findFirst()
+                                .orElse(zone))
+                        .ifPresent(zone -> transaction.put(target, RowCodec.encode(zone))));
     }
 }

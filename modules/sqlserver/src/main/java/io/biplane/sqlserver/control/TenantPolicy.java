@@ -25,7 +25,7 @@ import java.util.List;
 public record TenantPolicy(boolean enforcesCapabilities, boolean isLimitedToOne) {
     public static final TenantPolicy DEFAULT = new TenantPolicy(false, false);
 
-    /** Source: docs/reference/changes-by-version.md (cockroachdb/cockroach#119211). */
+    /** Source: cockroachdb/cockroach#119211. */
     private static final ClusterVersion SHARED_HAS_ALL = new ClusterVersion(24, 1);
 
     /** What the kv-server goes by for a virtual cluster, at a storage cluster version. */
