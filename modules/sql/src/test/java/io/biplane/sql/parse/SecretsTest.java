@@ -2,10 +2,19 @@ package io.biplane.sql.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
+    @Test
+    void when_aScriptSetsASecret_then_onlyThatValueIsMasked() {
+        String script = "SELECT '😀'; SET CLUSTER SETTING enterprise.LICENSE TO '%s';"
+                + " SELECT 'SET CLUSTER SETTING enterprise.license = ''kept'''";
+        assertThat(Secrets.maskSettingValues(script.formatted("hunter2")))
+                .isEqualTo(script.formatted(Secrets.MASK));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -13,6 +22,9 @@ class SecretsTest {
                 "ALTER USER ada PASSWORD hunter2",
                 "BACKUP INTO 's3://b/p?AWS_SECRET_ACCESS_KEY=hunter2'",
                 "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2@east'",
+                "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2?x@east'",
+                "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'postgresql://u:my hunter2@east'",
+                "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'host=east password=hunter2'",
                 "set cluster setting enterprise.license to 'hunter2'",
                 "ALTER VIRTUAL CLUSTER ALL SET CLUSTER SETTING server.oidc_authentication.\"client_secret\"='hunter2"
             })
