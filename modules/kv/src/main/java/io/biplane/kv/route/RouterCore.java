@@ -69,7 +69,7 @@ final class RouterCore {
         private final BatchRequest batch;
         /** When it was sent, or last heard that it waits for a lock. */
         private long beganAtNanos;
-        /** The partial batch that waits for a lock, until {@link #onWaitDecided}. */
+        /** The partial batch that waits for a lock, until its wait is decided. */
         private Optional<PartialBatch> waiting = Optional.empty();
         /** The leaseholder that has answered the whole batch. */
         private Optional<NodeId> answeredBy = Optional.empty();

@@ -326,7 +326,7 @@ class RouterCoreTest {
 
     /** Seen to fail: it was refused as if nothing of it could have taken effect. */
     @Test
-    void when_a_range_splits_between_the_keys_of_a_doubtful_write_then_it_is_ambiguous() {
+    void when_a_range_splits_between_the_keys_of_a_doubtful_write_then_it_stays_in_doubt() {
         router.learn(TABLE);
         router.send(1, PUT, new KvRequest.Put(RangeCacheTest.key(1), new byte[] {1}));
         router.onlyRoute();
@@ -334,7 +334,7 @@ class RouterCoreTest {
         RangeDescriptor left = RangeCacheTest.range(7, 0, 2, 2, 1, 2, 3);
         RangeDescriptor right = RangeCacheTest.range(8, 2, 10, 2, 1, 2, 3);
         router.answer(router.onlyRoute(), new BatchReply.RangeKeyMismatch(List.of(left, right)));
-        assertThat(router.finished(1)).isInstanceOf(BatchReply.Ambiguous.class);
+        assertThat(router.isDividedInDoubt(1)).isTrue();
     }
 
     /**

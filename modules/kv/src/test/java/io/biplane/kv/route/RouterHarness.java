@@ -256,6 +256,10 @@ final class RouterHarness {
         return divided.get(sendId).groups();
     }
 
+    boolean isDividedInDoubt(long sendId) {
+        return divided.get(sendId).isInDoubt();
+    }
+
     boolean isFinished(long sendId) {
         return finished.containsKey(sendId);
     }
