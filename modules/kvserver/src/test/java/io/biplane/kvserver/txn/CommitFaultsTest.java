@@ -60,13 +60,13 @@ class CommitFaultsTest {
     private boolean isOver;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = 1)
     void when_faultsStrike_then_transfersAreAtomicAndSerializable(int seed) {
         run(seed);
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(3, Integer.getInteger("txn.seeds", 30));
+        return IntStream.rangeClosed(2, Integer.getInteger("txn.seeds", 30));
     }
 
     @ParameterizedTest

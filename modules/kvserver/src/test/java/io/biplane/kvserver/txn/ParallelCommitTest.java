@@ -25,6 +25,7 @@ import io.biplane.settings.zone.SpanConfig;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -285,13 +286,13 @@ class ParallelCommitTest {
         lay(put(B, "blocks"));
         List<BatchReply> replies = new ArrayList<>();
         cluster.call(3, cluster.newTxn(3), replies::add, put(A, "new"), put(B, "new"));
-        cluster.run(50 * MILLIS);
-        cluster.call(1, cluster.newTxn(1), pusher -> {}, new KvRequest.Get(A));
         for (int second = 0; second < 4; second++) {
             ok(new KvRequest.Heartbeat(txn));
             cluster.run(SECONDS);
         }
-        cluster.run(3 * SECONDS);
+        cluster.run(SECONDS);
+        cluster.call(1, cluster.newTxn(1), pusher -> {}, new KvRequest.Get(A));
+        cluster.run(2 * SECONDS);
         assertThat(replies).isEmpty();
 
         cluster.run(2 * SECONDS);
@@ -330,6 +331,7 @@ class ParallelCommitTest {
     }
 
     @Test
+    @Tag("slow")
     void when_nobodyMeetsAnAbandonedCommit_then_itsRecordIsRecoveredAndRemovedForGood() {
         stageWithA();
         lay(put(B, "new"));
