@@ -9,8 +9,7 @@ import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
 import io.biplane.sql.ast.StatusStatement;
-import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.ErrorCodec;
 import io.biplane.sqlserver.status.ListedSession;
 import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.sqlserver.status.StatusRequest;
@@ -75,7 +74,7 @@ public final class StatusWire {
             out.u8(DRAIN).varint(draining.remaining());
         } else {
             // A list of nodes is never passed to a peer.
-            out.u8(FAILED).text(((StatusReply.Failed) message.reply()).error().message());
+            ErrorCodec.write(out.u8(FAILED), ((StatusReply.Failed) message.reply()).error());
         }
     }
 
@@ -88,7 +87,7 @@ public final class StatusWire {
                         .limit(in.count(1))
                         .toList());
             case DRAIN -> new StatusReply.Draining(in.varint());
-            case FAILED -> new StatusReply.Failed(SqlError.of(SqlState.UNCATEGORIZED, in.text()));
+            case FAILED -> new StatusReply.Failed(ErrorCodec.read(in));
             default -> throw unknown(kind);
         };
         return new StatusService.PeerReply(id, reply);

@@ -7,8 +7,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
-import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.ErrorCodec;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 
@@ -60,8 +59,7 @@ public final class RpcWire {
     private static void write(Reply reply, WireWriter out) {
         out.varint(reply.id());
         if (reply.outcome() instanceof Promise.Failure<Bytes> failure) {
-            SqlError error = failure.error();
-            out.bool(false).constant(error.state()).text(error.message()).text(error.hint());
+            ErrorCodec.write(out.bool(false), failure.error());
         } else {
             out.bool(true)
                     .varBytes(((Promise.Success<Bytes>) reply.outcome()).value().array());
@@ -73,8 +71,6 @@ public final class RpcWire {
                 in.varint(),
                 in.bool()
                         ? new Promise.Success<>(Bytes.wrap(in.varBytes()))
-                        : new Promise.Failure<>(
-                                SqlError.of(in.constant(SqlState.values()), in.text())
-                                        .hint(in.text())));
+                        : new Promise.Failure<>(ErrorCodec.read(in)));
     }
 }

@@ -11,6 +11,7 @@ import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
 import io.biplane.sql.codec.EncodedPlan;
 import io.biplane.sql.codec.ValueCodec;
+import io.biplane.sql.error.ErrorCodec;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.flow.FlowBatch;
 import io.biplane.sql.flow.FlowSpec;
@@ -61,8 +62,8 @@ final class FlowWire {
             WireCodec.of(
                     107,
                     Failed.class,
-                    (failed, out) -> ResultCodec.write(out.varint(failed.flow()), failed.error()),
-                    in -> new Failed(in.varint(), ResultCodec.readError(in))),
+                    (failed, out) -> ErrorCodec.write(out.varint(failed.flow()), failed.error()),
+                    in -> new Failed(in.varint(), ErrorCodec.read(in))),
             WireCodec.of(108, Credit.INSTANCE));
 
     private FlowWire() {}

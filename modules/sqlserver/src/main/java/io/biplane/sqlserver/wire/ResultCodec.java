@@ -5,8 +5,8 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.sql.codec.ValueCodec;
+import io.biplane.sql.error.ErrorCodec;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.ResultColumn;
 import io.biplane.sql.session.Row;
@@ -26,8 +26,6 @@ import java.util.Optional;
 final class ResultCodec {
     /** An empty name, a type's id, width and scale. */
     private static final int COLUMN_BYTES_MIN = 4;
-    /** Source: PostgreSQL, appendix A: all codes are five characters long. */
-    private static final int SQLSTATE_BYTES = 5;
 
     private ResultCodec() {}
 
@@ -47,7 +45,7 @@ final class ResultCodec {
             }
         }
         out.text(result.commandTag()).bool(result.error().isPresent());
-        result.error().ifPresent(error -> write(out, error));
+        result.error().ifPresent(error -> ErrorCodec.write(out, error));
         for (long count : result.work().counts()) {
             out.varint(count);
         }
@@ -65,7 +63,7 @@ final class ResultCodec {
             rows.add(Row.of(ValueCodec.readAll(in).toArray()));
         }
         String tag = in.text();
-        Optional<SqlError> error = in.bool() ? Optional.of(readError(in)) : Optional.empty();
+        Optional<SqlError> error = in.bool() ? Optional.of(ErrorCodec.read(in)) : Optional.empty();
         long[] counts = new WorkCounters().counts();
         for (int i = 0; i < counts.length; i++) {
             counts[i] = in.varint();
@@ -79,21 +77,5 @@ final class ResultCodec {
                 .orElseThrow(() ->
                         new CorruptDataException(Reason.MALFORMED, "no type has the id " + oid));
         return new SqlType(kind, in.varint32(), in.varint32());
-    }
-
-    static void write(ByteWriter out, SqlError error) {
-        out.text(error.code())
-                .text(error.message())
-                .varint(error.position())
-                .text(error.hint())
-                .text(error.detail());
-    }
-
-    static SqlError readError(ByteReader in) {
-        String code = in.text(SQLSTATE_BYTES);
-        SqlState state = SqlState.of(code)
-                .orElseThrow(
-                        () -> new CorruptDataException(Reason.MALFORMED, "no SQLSTATE " + code));
-        return SqlError.of(state, in.text()).at(in.varint32()).hint(in.text()).detail(in.text());
     }
 }

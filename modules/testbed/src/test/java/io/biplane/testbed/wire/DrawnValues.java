@@ -1,6 +1,7 @@
 package io.biplane.testbed.wire;
 
 import akka.actor.typed.ActorRef;
+import akka.pattern.StatusReply;
 
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.ClusterVersion;
@@ -21,6 +22,7 @@ import io.biplane.raft.log.Snapshot;
 import io.biplane.raft.membership.Configuration;
 import io.biplane.raft.message.RaftMessage;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.relation.ColumnOrigin;
 import io.biplane.sql.session.Row;
@@ -103,6 +105,8 @@ final class DrawnValues {
             List<Class<?>> kinds = new ArrayList<>(List.of(plain.getPermittedSubclasses()));
             // Snapshots travel in parts.
             kinds.remove(RaftMessage.InstallSnapshot.class);
+            // Every node lists the nodes itself.
+            kinds.remove(StatusReply.Nodes.class);
             return value(pick(kinds));
         }
         if (plain.isRecord()) {
@@ -120,6 +124,11 @@ final class DrawnValues {
         }
         if (raw == Optional.class) {
             return random.chance(0.5) ? Optional.of(value(element)) : Optional.empty();
+        }
+        if (raw == Promise.Outcome.class) {
+            return random.chance(0.5)
+                    ? new Promise.Success<>(value(element))
+                    : new Promise.Failure<>((SqlError) value(SqlError.class));
         }
         if (raw == List.class) {
             return list(() -> value(element));
