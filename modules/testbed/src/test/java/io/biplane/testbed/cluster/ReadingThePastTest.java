@@ -272,7 +272,8 @@ class ReadingThePastTest {
 
         assertThat(error(show + "other")).startsWith("42501");
         assertThat(error(system, show + "missing")).startsWith("42704");
-        assertThat(error(system, show + "system")).startsWith("22023");
+        // A primary without virtualization replicates its system cluster.
+        assertThat(run(system, show + "system")).startsWith("system NULL ");
         assertThat(error(system, show + "ALL")).startsWith("42601");
         assertThat(error(FINGERPRINTS + "TABLE missing")).startsWith("42P01");
         assertThat(error(FINGERPRINTS + "TABLE pg_catalog.pg_class")).startsWith("42");

@@ -1,7 +1,6 @@
 package io.biplane.testbed.wire;
 
 import akka.actor.typed.ActorRef;
-import akka.pattern.StatusReply;
 
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.ClusterVersion;
@@ -32,6 +31,7 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
+import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.storage.engine.WriteBatch;
 import io.biplane.storage.engine.WriteOperation;
 
