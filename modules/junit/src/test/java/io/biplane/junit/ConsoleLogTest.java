@@ -78,7 +78,7 @@ class ConsoleLogTest {
         assertThat(printed).containsExactly("the test's own words");
         assertThat(folder.resolve("out/" + FailingDisk.class.getName() + ".test/s1/nodes/n1.log"))
                 .content()
-                .contains(" E [n1] ");
+                .contains(" E [T1,system,n1] ");
     }
 
     static class FailingActor {

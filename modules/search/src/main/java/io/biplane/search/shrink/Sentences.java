@@ -66,6 +66,9 @@ final class Sentences {
                     "(\\S+) replication.failback_started tenant_id=(\\S+) job=(\\S+) divergence_time=(.*)",
                     "$1 starts to revert virtual cluster $2 to $4 for a failback"),
             Wording.of(
+                    "(\\S+) replication.replicated tenant_id=(\\S+) job=(\\S+) replicated_time=(.*)",
+                    "$1 has replicated virtual cluster $2 up to $4"),
+            Wording.of(
                     "(\\S+) replication.reader_starting tenant_id=(\\S+) standby_id=(\\S+)",
                     "$1 starts virtual cluster $2 as a reader of virtual cluster $3"),
             Wording.of(
