@@ -21,6 +21,7 @@ import io.biplane.raft.log.Snapshot;
 import io.biplane.raft.membership.Configuration;
 import io.biplane.raft.message.RaftMessage;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.relation.ColumnOrigin;
 import io.biplane.sql.session.Row;
@@ -30,6 +31,7 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
+import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.storage.engine.WriteBatch;
 import io.biplane.storage.engine.WriteOperation;
 
@@ -103,6 +105,8 @@ final class DrawnValues {
             List<Class<?>> kinds = new ArrayList<>(List.of(plain.getPermittedSubclasses()));
             // Snapshots travel in parts.
             kinds.remove(RaftMessage.InstallSnapshot.class);
+            // Every node lists the nodes itself.
+            kinds.remove(StatusReply.Nodes.class);
             return value(pick(kinds));
         }
         if (plain.isRecord()) {
@@ -120,6 +124,11 @@ final class DrawnValues {
         }
         if (raw == Optional.class) {
             return random.chance(0.5) ? Optional.of(value(element)) : Optional.empty();
+        }
+        if (raw == Promise.Outcome.class) {
+            return random.chance(0.5)
+                    ? new Promise.Success<>(value(element))
+                    : new Promise.Failure<>((SqlError) value(SqlError.class));
         }
         if (raw == List.class) {
             return list(() -> value(element));
