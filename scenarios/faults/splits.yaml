@@ -20,7 +20,7 @@ load:
   crowd: { virtual_cluster: main, workload: append, model: closed, clients: 6, rate: 60/s, lists: 4, max_txn_length: 8, think: 20ms..40ms, timeout: 20s, until: 6s }
 
 timeline:
-  # Every seed begins with a deadlock, a staged transaction to recover, and abandoned locks to push.
+  # Before the random faults: a deadlock, a staged transaction to recover, and in most seeds abandoned locks to push.
   - { every: 800ms, between: [0s, 1s], sql: { virtual_cluster: main, statement: UPDATE bank SET balance = balance WHERE id = (SELECT 7 FROM bank WHERE id = 0 FOR UPDATE) } }
   - { every: 800ms, between: [0s, 1s], sql: { virtual_cluster: main, statement: UPDATE bank SET balance = balance WHERE id = (SELECT 0 FROM bank WHERE id = 7 FOR UPDATE) } }
   - { at: 2200ms, id: staging, crash_sql_server: { node: gateway(staged) } }
