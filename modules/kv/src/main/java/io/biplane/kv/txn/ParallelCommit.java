@@ -92,12 +92,13 @@ final class ParallelCommit {
         }
         rounds++;
         isPushed = false;
-        List<KvRequest> all = new ArrayList<>(List.of(stage));
-        all.addAll(batch.requests());
         if (isInDoubt) {
             // No intent may move until the record shows that the last round has not committed.
-            send(List.of(stage), () -> send(all, () -> {}));
+            // The staging is not repeated: a range skips the refreshes of a repeated batch.
+            send(List.of(stage), () -> send(batch.requests(), () -> {}));
         } else {
+            List<KvRequest> all = new ArrayList<>(List.of(stage));
+            all.addAll(batch.requests());
             send(all, () -> {});
         }
     }

@@ -18,6 +18,9 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.api.TxnRecord;
+import io.biplane.kv.txn.Coordinator;
+import io.biplane.kv.txn.Routed;
+import io.biplane.kv.txn.Router;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.fixture.FeedReader;
 import io.biplane.kvserver.fixture.KvCluster;
@@ -34,6 +37,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -185,6 +190,42 @@ class ParallelCommitTest {
 
         assertThat(at).isGreaterThan(ahead);
         assertThat(versionsAfter(txn.began())).extracting(KeyVersion::at).containsExactly(at, at);
+    }
+
+    @Test
+    void when_aPushedCommitIsInDoubt_then_itVerifiesTheReadsBesideItsRecordAgain() {
+        Router doubting = (part, then) -> {
+            Map<Key, List<KvRequest>> byKey = new TreeMap<>();
+            part.requests()
+                    .forEach(request -> byKey.computeIfAbsent(
+                                    request.span().start(), first -> new ArrayList<>())
+                            .add(request));
+            if (byKey.size() > 1) {
+                then.accept(new Routed.Divided(List.copyOf(byKey.values()), part.laysIntents()));
+                return;
+            }
+            if (part.writtenKeys().contains(B) && cluster.get(1, A).equals(Optional.of("old"))) {
+                cluster.get(1, B);
+                ok(put(A, "changed"));
+            }
+            then.accept(new Routed.Replied(cluster.ask(1, part), false));
+        };
+        Coordinator coordinator = new Coordinator(
+                doubting,
+                TenantId.SYSTEM,
+                new NodeId(1),
+                cluster.refs(1).views().clock(),
+                cluster.sim::nowNanos,
+                change -> {});
+        KvRequest refresh = new KvRequest.Refresh(Span.of(A), txn.began());
+        List<BatchReply> replies = new ArrayList<>();
+
+        coordinator.onSend(
+                batch(Timestamp.ZERO, Timestamp.ZERO, refresh, put(B, "new")).withMeta(txn),
+                replies::add);
+
+        assertThat(replies).singleElement().isInstanceOf(BatchReply.RefreshFailed.class);
+        assertThat(cluster.get(1, B)).contains("old");
     }
 
     private List<KeyVersion> versionsAfter(Timestamp after) {
