@@ -120,6 +120,11 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     @Override
+    public boolean buffers(Key key) {
+        return inner.buffers(key);
+    }
+
+    @Override
     public boolean buffersValueIn(Span span) {
         return inner.buffersValueIn(span);
     }

@@ -91,6 +91,11 @@ public interface KvTransaction {
      */
     default void newSnapshot() {}
 
+    /** Whether a write or a deletion of the key is buffered. */
+    default boolean buffers(Key key) {
+        return false;
+    }
+
     /** Whether a value is buffered for a key in {@code span}. Nothing is read. */
     boolean buffersValueIn(Span span);
 

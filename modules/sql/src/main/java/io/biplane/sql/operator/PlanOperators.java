@@ -2,6 +2,8 @@ package io.biplane.sql.operator;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
+import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CountingTransaction;
@@ -198,6 +200,12 @@ final class PlanOperators {
                 List<Object[]> rows = new ArrayList<>(keys.size());
                 for (int i = 0; i < keys.size(); i++) {
                     Key key = keys.get(i);
+                    if (context.transaction().buffers(key)) {
+                        checkOwnEntry(
+                                join.index(),
+                                batch.rows().get(i),
+                                values.get(i).map(own -> join.table().row(key, own)));
+                    }
                     byte[] value = values.get(i)
                             .orElseThrow(() -> new SqlException(
                                     SqlState.DATA_CORRUPTED,
@@ -211,6 +219,17 @@ final class PlanOperators {
                 return new RowBatch(rows, batch.isLast());
             });
         });
+    }
+
+    /**
+     * Under READ COMMITTED, another transaction may have committed a row with a key that this one
+     * has written. That row's index entries are visible, and this transaction cannot commit.
+     */
+    private static void checkOwnEntry(StoredIndex index, Object[] entry, Optional<Object[]> row) {
+        if (row.map(index::key).filter(index.key(entry)::equals).isEmpty()) {
+            throw SqlError.restart("a row with the same key was written meanwhile")
+                    .toException();
+        }
     }
 
     private static Operator values(PlanNode.Values values, ExecContext context) {
