@@ -70,6 +70,9 @@ final class Waits {
 
     private static final BatchReply SEND_AGAIN = new BatchReply.Waiting(List.of());
 
+    /** A lock that a write holds while it waits for a later key. */
+    private record Turn(TxnId txn, Key key) {}
+
     private static final class Waiter {
         private final TxnId batch;
         private final Key key;
@@ -81,6 +84,7 @@ final class Waits {
         private List<Intent> met = List.of();
 
         private long dueNanos = Long.MAX_VALUE;
+        private final List<Turn> turns = new ArrayList<>();
 
         Waiter(TxnId batch, Key key, long sinceNanos) {
             this.batch = batch;
@@ -211,6 +215,10 @@ final class Waits {
             answer.accept(execute, new BatchReply.LockNotAvailable(key, false));
             return;
         }
+        if (met.isEmpty() && isOvertaken(batch, key)) {
+            answer.accept(execute, new BatchReply.LockNotAvailable(key, false));
+            return;
+        }
         Waiter waiter = waiterAt(batch, key, met.isEmpty());
         waiter.parked = Optional.of(execute);
         waiter.parkedAtNanos = nowNanos;
@@ -226,14 +234,50 @@ final class Waits {
         context.services().reached(ReplicaStage.WAIT_FOR_LOCK, batch.txn(), context.range());
     }
 
+    /**
+     * Whether a write without a transaction would have to go back to an earlier key. Its keys may
+     * never be free together, and it can hold none, so it must come again with a transaction.
+     */
+    private boolean isOvertaken(BatchRequest batch, Key key) {
+        Waiter known = waiters.get(batch.txn());
+        return known != null
+                && batch.meta().isEmpty()
+                && known.met.isEmpty()
+                && key.compareTo(known.key) < 0;
+    }
+
+    /**
+     * Takes from a waiter the keys below {@code next} at which its write has had its turn. They
+     * stay locked, in key order like those of a scan, so that the write does not starve.
+     */
+    private List<Turn> turnsBefore(Key next, Waiter known, BatchRequest batch) {
+        LockTable.Claim claim = claim(batch);
+        if (batch.writes()
+                && batch.meta().isPresent()
+                && known.met.isEmpty()
+                && known.key.compareTo(next) < 0
+                && table.admits(claim, known.key)) {
+            table.acquire(claim, known.key, context.nowNanos());
+            known.turns.add(new Turn(batch.meta().get().id(), known.key));
+        }
+        List<Turn> kept = known.turns.stream()
+                .filter(turn -> turn.key().compareTo(next) < 0)
+                .toList();
+        known.turns.removeIf(turn -> turn.key().compareTo(next) < 0);
+        return kept;
+    }
+
     private Waiter waiterAt(BatchRequest batch, Key key, boolean isLock) {
         Waiter known = waiters.get(batch.txn());
         if (known != null && known.key.equals(key)) {
             sendBack(known); // another copy of the batch
             return known;
         }
-        remove(batch.txn());
         Waiter waiter = new Waiter(batch.txn(), key, context.nowNanos());
+        if (known != null) {
+            waiter.turns.addAll(turnsBefore(key, known, batch));
+        }
+        remove(batch.txn());
         waiters.put(batch.txn(), waiter);
         if (isLock) {
             TxnId txn = batch.meta().map(TxnMeta::id).orElse(batch.txn());
@@ -294,6 +338,7 @@ final class Waits {
             sendBack(waiter);
             byDue.remove(waiter);
             table.leave(batch);
+            waiter.turns.forEach(turn -> table.release(turn.txn(), Span.of(turn.key())));
         }
     }
 

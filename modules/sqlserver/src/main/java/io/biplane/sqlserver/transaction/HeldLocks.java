@@ -179,10 +179,14 @@ final class HeldLocks {
                         send(port.batch(refreshes(List.of()), Timestamp.ZERO, Timestamp.ZERO)));
     }
 
-    /** The commit with the transaction's identity. Its coordinator releases the locks. */
-    BatchRequest handTo(BatchRequest commit) {
+    /**
+     * The commit with the transaction's identity. Its coordinator releases the locks.
+     *
+     * @param mustLock whether it needs an identity even if it has no lock yet
+     */
+    BatchRequest handTo(BatchRequest commit, boolean mustLock) {
         isOver = true;
-        if (priority != TxnPriority.NORMAL) {
+        if (mustLock || priority != TxnPriority.NORMAL) {
             meta = Optional.of(identity(commit.requests().get(commit.requests().size() - 1)));
         }
         return meta.map(commit::withMeta)

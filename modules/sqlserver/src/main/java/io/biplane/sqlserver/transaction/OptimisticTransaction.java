@@ -441,6 +441,11 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     @Override
+    public boolean buffers(Key key) {
+        return writes.covers(key);
+    }
+
+    @Override
     public boolean buffersValueIn(Span span) {
         return writes.hasValueIn(span);
     }
@@ -549,7 +554,7 @@ final class OptimisticTransaction implements KvTransaction {
             if (failed.isPresent()) {
                 return Promise.ready(new CommitResult.GuardFailed(failed.get()));
             }
-            return writes.isEmpty() ? commitReads() : commitWrites(lease.expiration());
+            return writes.isEmpty() ? commitReads() : commitWrites(lease.expiration(), false);
         });
         port.onCommit(result);
         result.onComplete(outcome -> {
@@ -613,7 +618,7 @@ final class OptimisticTransaction implements KvTransaction {
                                 reply instanceof BatchReply.Ok ? committed : onCommitted(reply));
     }
 
-    private Promise<CommitResult> commitWrites(Timestamp deadline) {
+    private Promise<CommitResult> commitWrites(Timestamp deadline, boolean mustLock) {
         Optional<SqlError> refusal = LockBudget.refusal(
                 writes.keys(), writes.keyBytes(), port.setup().settings().get());
         if (refusal.isPresent()) {
@@ -630,7 +635,14 @@ final class OptimisticTransaction implements KvTransaction {
         stage = new Sent(batch);
         BatchRequest commit = new BatchRequest(
                 port.tenant(), batch, Timestamp.ZERO, Timestamp.ZERO, requests, deadline);
-        return port.send(locks.handTo(commit)).map(this::onCommitted);
+        BatchRequest sent = locks.handTo(commit, mustLock);
+        // Without an identity it cannot hold one contended row while it waits for the next.
+        return port.send(sent)
+                .flatMap(reply -> sent.meta().isEmpty()
+                                && reply instanceof BatchReply.LockNotAvailable locked
+                                && !locked.isTimeout()
+                        ? commitWrites(deadline, true)
+                        : Promise.ready(onCommitted(reply)));
     }
 
     private CommitResult onCommitted(BatchReply reply) {

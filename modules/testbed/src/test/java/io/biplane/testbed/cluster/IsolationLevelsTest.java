@@ -61,6 +61,35 @@ class IsolationLevelsTest {
     }
 
     @Test
+    void read_committed_never_reads_its_own_row_by_the_index_entry_of_another() {
+        a.run("CREATE TABLE w (k INT8 PRIMARY KEY, i INT8, v INT8, INDEX (i))");
+        for (String last : List.of("SELECT 1", "DELETE FROM w WHERE k = 1")) {
+            a.run("DELETE FROM w WHERE true", BEGIN, "INSERT INTO w VALUES (1, 1, 1)", last);
+            b.run("INSERT INTO w VALUES (1, 2, 2)");
+            assertThat(a.result("SELECT * FROM w WHERE i = 2")).startsWith("40001");
+            a.run("ROLLBACK");
+        }
+    }
+
+    @Test
+    void a_blind_write_gets_its_turn_at_rows_that_are_never_free_together() {
+        String lock3 = "SELECT v FROM t WHERE k = 3 FOR UPDATE";
+        String lock4 = "SELECT v FROM t WHERE k = 4 FOR UPDATE";
+        a.run("INSERT INTO t VALUES (3, 0), (4, 0)", "BEGIN", lock3);
+        Supplier<String> write = c.start("UPSERT INTO t VALUES (3, 1), (4, 1)");
+        b.run("BEGIN", lock4);
+        a.run("COMMIT", "BEGIN", lock3);
+        b.run("COMMIT", "BEGIN", lock4);
+        a.run("COMMIT", "BEGIN");
+
+        Supplier<String> later = a.start(lock3);
+        b.run("COMMIT");
+
+        assertThat(cluster.await(later)).isEqualTo("[[1]]");
+        assertThat(cluster.await(write)).isEqualTo("INSERT 0 2");
+    }
+
+    @Test
     void read_committed_runs_as_serializable_when_it_is_disabled() {
         String setting = "CLUSTER SETTING sql.txn.read_committed_isolation.enabled";
         a.run("SET default_transaction_isolation = 'read committed'");
