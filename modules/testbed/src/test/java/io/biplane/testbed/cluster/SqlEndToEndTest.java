@@ -74,9 +74,10 @@ class SqlEndToEndTest {
             first.execute("SELECT balance FROM bank WHERE id = 1");
             second.execute("SELECT balance FROM bank WHERE id = 1");
             first.execute("UPDATE bank SET balance = 90 WHERE id = 1");
-            second.execute("UPDATE bank SET balance = 80 WHERE id = 1");
             assertThat(first.execute("COMMIT").error()).isEmpty();
-            assertThat(second.execute("COMMIT").error().get().code()).isEqualTo("40001");
+            var late = second.execute("UPDATE bank SET balance = 80 WHERE id = 1");
+            assertThat(late.error().get().code()).isEqualTo("40001");
+            second.execute("ROLLBACK");
             assertThat(second.execute("SELECT balance FROM bank WHERE id = 1")
                             .rows()
                             .toString())
