@@ -20,15 +20,14 @@ final class WithoutEffectNotesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            bank                            | 4 | main.t/1 | is main.t/3
-            bank                            | 4 | main.t/3 |
+            bank                            | 4 | main.t/1 |
             bank                            | 4 | main.t   |
-            bank                            | 3 | main.t/3 | is main.t/2
-            bank                       | 100000 | main.t/1 | is main.t/50001
-            append                          | 4 | main.t/4 | is main.t/2
-            append                          | 4 | main.t/3 |
-            append, lists: 1                | 2 | main.t/1 | is main.t/2
-            records                         | 4 | main.t/1 | is main.t/4
+            bank, accounts: 2               | 4 | main.t/2 |
+            bank, accounts: 2               | 4 | main.t/3 | is main.t/1
+            bank, accounts: 10         | 100000 | main.t/11 | is main.t/1
+            append                          | 4 | main.t/4 |
+            append, lists: 1                | 2 | main.t/2 | is main.t/1
+            records                         | 4 | main.t/1 |
             records, secondary_index: false | 4 | main.t/1 |
             records, schema_change_percent: 2 | 4 | main.t   |
             records, schema_change_percent: 2 | 4 | main.t/1 | replaces its table
