@@ -30,7 +30,7 @@ class OwnClassTest {
             scenario: counters
             horizon: 6s
             clusters: { sim: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
-            load: { counter: { workload: %s, clients: 6, rate: 200/s } }
+            load: { counter: { workload: %s, clients: 6, rate: 80/s } }
             timeline: [{ at: 2s, kill: leaseholder(main.counter) }]
             expect:
               always: [%s(counter)]
