@@ -103,11 +103,11 @@ class ChronologyTest {
 
         assertThat(told)
                 .containsSubsequence(
-                        "lists-1's txn T0 is due: reads list 1, appends 1/2b to list 1\n",
-                        "lists-1's txn T0 is answered: reads [] from list 1, appends 1/2b to list 1\n",
+                        "lists-1's txn T0 is due: appends 1/2a to list 1, reads list 1,",
+                        "lists-1's txn T0 is answered: appends 1/2a to list 1, reads [1/2a] from list 1,",
                         "lists-1's txn is due: ",
                         "the final read T8 of lists begins",
-                        "T8 < T0, because T8 read 1 without 1/2b");
+                        "T8 < T0, because T8 read 1 without 1/2a");
     }
 
     /** Half of the lists have keys below zero. */
