@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public final class NotableChange {
     /** What every run is full of, and faults, which are told as steps. */
     private static final List<String> LEFT_OUT =
-            List.of("fault.", "kv.", "plan.", "session.", "setting.");
+            List.of("fault.", "kv.", "lock.", "plan.", "session.", "setting.", "txn.staged");
 
     private NotableChange() {}
 
