@@ -1,12 +1,12 @@
 package io.biplane.gateway.demo;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.gateway.border.Border;
-import io.biplane.gateway.border.BorderInput;
-import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.live.Replay;
 import io.biplane.kernel.inbox.RecordedInput;
+import io.biplane.testbed.border.Border;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
 
 import java.io.PrintStream;
 import java.util.Locale;

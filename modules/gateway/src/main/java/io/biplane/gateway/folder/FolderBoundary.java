@@ -1,12 +1,12 @@
 package io.biplane.gateway.folder;
 
-import io.biplane.gateway.border.ContentHash;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.Hashes;
 import io.biplane.kernel.trace.TraceContent;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
+import io.biplane.testbed.border.ContentHash;
 import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package io.biplane.gateway.live;
 
-import io.biplane.gateway.border.Border;
+import io.biplane.testbed.border.Border;
 
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -1,7 +1,7 @@
 package io.biplane.gateway.live;
 
-import io.biplane.gateway.border.BorderInput;
-import io.biplane.gateway.border.BorderOutput;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
 
 import java.util.Map;
 import java.util.TreeMap;

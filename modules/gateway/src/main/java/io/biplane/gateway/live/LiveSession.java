@@ -1,8 +1,5 @@
 package io.biplane.gateway.live;
 
-import io.biplane.gateway.border.Border;
-import io.biplane.gateway.border.BorderInput;
-import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.folder.RealFolder;
@@ -18,6 +15,9 @@ import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.sql.user.ScramVerifier;
+import io.biplane.testbed.border.Border;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 

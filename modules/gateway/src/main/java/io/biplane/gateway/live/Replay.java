@@ -1,6 +1,5 @@
 package io.biplane.gateway.live;
 
-import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.console.Tempo;
 import io.biplane.gateway.recording.Mark;
@@ -8,6 +7,7 @@ import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.ReplayDiverged;
+import io.biplane.testbed.border.BorderOutput;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package io.biplane.gateway.live;
 
-import io.biplane.gateway.border.Border;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.Tempo;
 import io.biplane.gateway.folder.FolderBoundary;
@@ -15,6 +14,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.sqlserver.control.EventLog;
+import io.biplane.testbed.border.Border;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;

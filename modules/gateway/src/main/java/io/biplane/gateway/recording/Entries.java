@@ -3,12 +3,12 @@ package io.biplane.gateway.recording;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.folder.FolderBoundary;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.port.ConnectionSecrets;
+import io.biplane.testbed.border.BorderInput;
 
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.biplane.gateway.socket;
 
-import io.biplane.gateway.border.BorderInput;
-import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.secret.PasswordFilter;
 import io.biplane.gateway.tls.ClientChannel;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
 
 import java.io.IOException;
 import java.net.StandardSocketOptions;

@@ -1,13 +1,13 @@
 package io.biplane.gateway.socket;
 
-import io.biplane.gateway.border.BorderInput;
-import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.secret.Entropy;
 import io.biplane.gateway.secret.PasswordFilter;
 import io.biplane.gateway.secret.StandIns;
 import io.biplane.gateway.tls.ClientChannel;
 import io.biplane.gateway.tls.PlainChannel;
 import io.biplane.gateway.tls.StartupChannel;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

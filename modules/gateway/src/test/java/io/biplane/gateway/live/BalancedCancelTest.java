@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.biplane.gateway.border.Border;
-import io.biplane.gateway.border.BorderInput;
-import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.console.Tempo;
 import io.biplane.gateway.secret.Entropy;
 import io.biplane.sql.types.Bytes;
+import io.biplane.testbed.border.Border;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,10 +3,10 @@ package io.biplane.gateway.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.biplane.gateway.border.BorderInput;
 import io.biplane.gateway.secret.Entropy;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.sql.types.Bytes;
+import io.biplane.testbed.border.BorderInput;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

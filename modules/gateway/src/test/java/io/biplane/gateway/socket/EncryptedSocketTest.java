@@ -3,12 +3,12 @@ package io.biplane.gateway.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.biplane.gateway.border.BorderInput;
-import io.biplane.gateway.border.BorderOutput;
 import io.biplane.gateway.secret.StandIns;
 import io.biplane.gateway.tls.ServerCertificate;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

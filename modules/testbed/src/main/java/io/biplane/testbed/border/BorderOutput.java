@@ -1,4 +1,4 @@
-package io.biplane.gateway.border;
+package io.biplane.testbed.border;
 
 import io.biplane.kernel.trace.Hashes;
 import io.biplane.kernel.trace.TraceContent;

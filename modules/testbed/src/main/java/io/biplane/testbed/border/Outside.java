@@ -1,4 +1,4 @@
-package io.biplane.gateway.border;
+package io.biplane.testbed.border;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
