@@ -44,6 +44,8 @@ public final class DescriptorCodec {
     private static final int FORMAT_WITH_ACL = 8;
     /** A database: its name, then its privileges. */
     private static final int FORMAT_OF_DATABASE_WITH_ACCESS = 9;
+    /** A table as in {@link #FORMAT_WITH_ACL}, with {@link TableSections} before the grants. */
+    private static final int FORMAT_WITH_SECTIONS = 10;
 
     private static final int VERSION_AT = 1 + Long.BYTES;
     private static final int NAME_AT = VERSION_AT + Long.BYTES;
@@ -73,7 +75,12 @@ public final class DescriptorCodec {
             if (format >= FORMAT_WITH_DATABASE) {
                 out.writeLong(table.databaseId());
             }
-            if (format == FORMAT_WITH_ACL) {
+            if (format == FORMAT_WITH_SECTIONS) {
+                byte[] sections = TableSections.encode(table);
+                out.writeInt(sections.length);
+                out.write(sections);
+            }
+            if (format >= FORMAT_WITH_ACL) {
                 out.write(AclCodec.encode(table.acl()));
             }
         } catch (UTFDataFormatException tooLong) {
@@ -153,6 +160,9 @@ public final class DescriptorCodec {
 
     /** The earliest format that can hold {@code table}. */
     private static int formatOf(TableDescriptor table) {
+        if (TableSections.encode(table).length > 0) {
+            return FORMAT_WITH_SECTIONS;
+        }
         if (!table.acl().equals(Acl.OF_ROOT)) {
             return FORMAT_WITH_ACL;
         }
@@ -229,7 +239,13 @@ public final class DescriptorCodec {
                     format >= FORMAT_WITH_PREDICATES ? readText(in) : Optional.empty();
             boolean isReadable = format < FORMAT_WITH_STATES || in.readBoolean();
             indexes.add(new IndexDescriptor(
-                    id, name, columns, stored, isUnique, predicate, isReadable));
+                    id,
+                    name,
+                    columns,
+                    stored,
+                    isUnique,
+                    predicate,
+                    isReadable ? ElementState.PUBLIC : ElementState.WRITE_ONLY));
         }
         return indexes;
     }
@@ -250,7 +266,7 @@ public final class DescriptorCodec {
     public static TableDescriptor decode(byte[] bytes) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             int format = in.readUnsignedByte();
-            if (format != FORMAT_WITH_ACL) {
+            if (format != FORMAT_WITH_ACL && format != FORMAT_WITH_SECTIONS) {
                 checkFormat(format, FORMAT_WITH_DATABASE);
             }
             long id = in.readLong();
@@ -274,16 +290,21 @@ public final class DescriptorCodec {
             long databaseId = format >= FORMAT_WITH_DATABASE
                     ? in.readLong()
                     : DatabaseDescriptor.DEFAULT.id();
-            return new TableDescriptor(
-                    id,
-                    version,
-                    databaseId,
-                    name,
-                    columns,
-                    keyOrdinals,
-                    indexes,
-                    nextIndexId,
-                    format == FORMAT_WITH_ACL ? AclCodec.acl(in.readAllBytes()) : Acl.OF_ROOT);
+            byte[] sections =
+                    format == FORMAT_WITH_SECTIONS ? in.readNBytes(in.readInt()) : new byte[0];
+            Acl acl = format >= FORMAT_WITH_ACL ? AclCodec.acl(in.readAllBytes()) : Acl.OF_ROOT;
+            return TableSections.decode(
+                    sections,
+                    new TableDescriptor(
+                                    id,
+                                    version,
+                                    databaseId,
+                                    name,
+                                    columns,
+                                    keyOrdinals,
+                                    indexes,
+                                    nextIndexId)
+                            .with(acl, version));
         } catch (IOException | IllegalArgumentException | CorruptDataException malformed) {
             throw damaged(malformed.toString());
         }
@@ -300,7 +321,7 @@ public final class DescriptorCodec {
         if (bytes.length < NAME_AT) {
             throw damaged(bytes.length + " bytes");
         }
-        checkFormat(bytes[0], FORMAT_OF_DATABASE_WITH_ACCESS);
+        checkFormat(bytes[0], FORMAT_WITH_SECTIONS);
         return bytes[0];
     }
 

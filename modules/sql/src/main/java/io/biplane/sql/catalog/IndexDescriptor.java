@@ -11,9 +11,7 @@ import java.util.Optional;
  * @param stored positions in the table of further columns that entries hold
  * @param isUnique whether no two rows may have the same values, unless one is NULL
  * @param predicateSql which rows have entries, over the table's columns; absent for all
- * @param isReadable whether queries may use it. Changes of rows keep it in any case: until all
- *     servers do, it may lack rows. Source: the state write-only of Rae et al., Online,
- *     Asynchronous Schema Change in F1, 2013
+ * @param state queries use only public indexes
  */
 public record IndexDescriptor(
         long id,
@@ -22,7 +20,7 @@ public record IndexDescriptor(
         List<Integer> stored,
         boolean isUnique,
         Optional<String> predicateSql,
-        boolean isReadable) {
+        ElementState state) {
     /** One key column, by its position in the table. */
     public record Column(int ordinal, boolean isDescending) {}
 
@@ -38,8 +36,21 @@ public record IndexDescriptor(
                 && columns.stream().map(Column::ordinal).sorted().toList().equals(ordinals);
     }
 
+    /** Whether queries may use it. */
+    public boolean isReadable() {
+        return state == ElementState.PUBLIC;
+    }
+
     /** The same, for queries to use or not. */
     public IndexDescriptor readable(boolean isNow) {
-        return new IndexDescriptor(id, name, columns, stored, isUnique, predicateSql, isNow);
+        return withState(isNow ? ElementState.PUBLIC : ElementState.WRITE_ONLY);
+    }
+
+    public IndexDescriptor withState(ElementState newState) {
+        return new IndexDescriptor(id, name, columns, stored, isUnique, predicateSql, newState);
+    }
+
+    public IndexDescriptor withName(String newName) {
+        return new IndexDescriptor(id, newName, columns, stored, isUnique, predicateSql, state);
     }
 }

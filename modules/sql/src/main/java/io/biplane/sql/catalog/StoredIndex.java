@@ -79,7 +79,7 @@ public final class StoredIndex {
         return new StoredIndex(
                 table,
                 table.primaryKeyName(),
-                KeyEncoding.indexPrefix(tenantPrefix, table.id(), KeyEncoding.PRIMARY_INDEX_ID),
+                KeyEncoding.indexPrefix(tenantPrefix, table.id(), table.primaryIndexId()),
                 ascending(table.keyOrdinals()),
                 all,
                 new int[0]);

@@ -19,6 +19,9 @@ import java.util.OptionalInt;
  * @param indexes beside the primary one
  * @param nextIndexId above the ids of all indexes there are and were
  * @param acl its owner and grants. An encoded plan leaves them out.
+ * @param nextColumnId above the ids of all columns there are and were; raised to that if it is not
+ * @param primaryIndexId of the index that holds whole rows
+ * @param primaryKeyName of that index and its constraint
  */
 public record TableDescriptor(
         long id,
@@ -29,7 +32,12 @@ public record TableDescriptor(
         List<Integer> keyOrdinals,
         List<IndexDescriptor> indexes,
         long nextIndexId,
-        Acl acl) {
+        Acl acl,
+        int nextColumnId,
+        long primaryIndexId,
+        String primaryKeyName,
+        Constraints constraints,
+        ObjectInfo info) {
     /** The {@link #databaseId} of a system table whose rows do not depend on a database. */
     public static final long NO_DATABASE = 0;
 
@@ -37,6 +45,7 @@ public record TableDescriptor(
         columns = List.copyOf(columns);
         keyOrdinals = List.copyOf(keyOrdinals);
         indexes = List.copyOf(indexes);
+        nextColumnId = Math.max(nextColumnId, lastColumnId(columns) + 1);
     }
 
     /** A table that root owns, without grants. */
@@ -58,7 +67,12 @@ public record TableDescriptor(
                 keyOrdinals,
                 indexes,
                 nextIndexId,
-                Acl.OF_ROOT);
+                Acl.OF_ROOT,
+                0,
+                KeyEncoding.PRIMARY_INDEX_ID,
+                name + "_pkey",
+                Constraints.NONE,
+                ObjectInfo.NONE);
     }
 
     /** A table of {@code defaultdb} without secondary indexes. */
@@ -79,24 +93,18 @@ public record TableDescriptor(
                 KeyEncoding.PRIMARY_INDEX_ID + 1);
     }
 
+    static int lastColumnId(List<ColumnDescriptor> columns) {
+        return columns.stream().mapToInt(ColumnDescriptor::id).max().orElse(0);
+    }
+
     /** The given version of it, with another owner and grants. */
     public TableDescriptor with(Acl newAcl, long newVersion) {
-        return new TableDescriptor(
-                id,
-                newVersion,
-                databaseId,
-                name,
-                columns,
-                keyOrdinals,
-                indexes,
-                nextIndexId,
-                newAcl);
+        return toBuilder().acl(newAcl).version(newVersion).build();
     }
 
     /** The same table in another database. */
     public TableDescriptor in(long newDatabaseId) {
-        return new TableDescriptor(
-                id, version, newDatabaseId, name, columns, keyOrdinals, indexes, nextIndexId, acl);
+        return toBuilder().databaseId(newDatabaseId).build();
     }
 
     /**
@@ -111,42 +119,41 @@ public record TableDescriptor(
     public TableDescriptor with(IndexDescriptor index) {
         List<IndexDescriptor> more = new ArrayList<>(indexes);
         more.add(index);
-        return new TableDescriptor(
-                id,
-                version + 1,
-                databaseId,
-                name,
-                columns,
-                keyOrdinals,
-                more,
-                nextIndexId + 1,
-                acl);
+        return next().indexes(more).nextIndexId(nextIndexId + 1).build();
     }
 
     /** The next version, with {@code index} in place of the one that has its id. */
     public TableDescriptor replacing(IndexDescriptor index) {
         List<IndexDescriptor> changed = new ArrayList<>(indexes);
         changed.replaceAll(old -> old.id() == index.id() ? index : old);
-        return new TableDescriptor(
-                id, version + 1, databaseId, name, columns, keyOrdinals, changed, nextIndexId, acl);
+        return next().indexes(changed).build();
     }
 
     /** The next version, without the index called {@code indexName}. */
     public TableDescriptor without(String indexName) {
         List<IndexDescriptor> fewer = new ArrayList<>(indexes);
         fewer.removeIf(index -> index.name().equals(indexName));
-        return new TableDescriptor(
-                id, version + 1, databaseId, name, columns, keyOrdinals, fewer, nextIndexId, acl);
+        return next().indexes(fewer).build();
     }
 
     public Optional<IndexDescriptor> index(String indexName) {
         return indexes.stream().filter(index -> index.name().equals(indexName)).findFirst();
     }
 
-    /** The position of the column called {@code columnName}. */
+    /** The position of the public column called {@code columnName}. */
     public OptionalInt ordinal(String columnName) {
         for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).name().equals(columnName)) {
+            if (columns.get(i).isPublic() && columns.get(i).name().equals(columnName)) {
+                return OptionalInt.of(i);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    /** The position of the column with {@code columnId}, in any state. */
+    public OptionalInt ordinalOfId(int columnId) {
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).id() == columnId) {
                 return OptionalInt.of(i);
             }
         }
@@ -170,15 +177,143 @@ public record TableDescriptor(
     public List<Integer> visibleOrdinals() {
         List<Integer> ordinals = new ArrayList<>(columns.size());
         for (int i = 0; i < columns.size(); i++) {
-            if (!columns.get(i).isHidden()) {
+            if (columns.get(i).isPublic() && !columns.get(i).isHidden()) {
                 ordinals.add(i);
             }
         }
         return ordinals;
     }
 
-    /** CockroachDB's name for it. */
-    public String primaryKeyName() {
-        return name + "_pkey";
+    /** A copy to change. It keeps the version unless told otherwise. */
+    public Builder toBuilder() {
+        return new Builder(this);
+    }
+
+    /** A copy to change, as the next version. */
+    public Builder next() {
+        return toBuilder().version(version + 1);
+    }
+
+    /** Changes some components of a descriptor. */
+    public static final class Builder {
+        private long id;
+        private long version;
+        private long databaseId;
+        private String name;
+        private List<ColumnDescriptor> columns;
+        private List<Integer> keyOrdinals;
+        private List<IndexDescriptor> indexes;
+        private long nextIndexId;
+        private Acl acl;
+        private int nextColumnId;
+        private long primaryIndexId;
+        private String primaryKeyName;
+        private Constraints constraints;
+        private ObjectInfo info;
+
+        private Builder(TableDescriptor table) {
+            id = table.id;
+            version = table.version;
+            databaseId = table.databaseId;
+            name = table.name;
+            columns = table.columns;
+            keyOrdinals = table.keyOrdinals;
+            indexes = table.indexes;
+            nextIndexId = table.nextIndexId;
+            acl = table.acl;
+            nextColumnId = table.nextColumnId;
+            primaryIndexId = table.primaryIndexId;
+            primaryKeyName = table.primaryKeyName;
+            constraints = table.constraints;
+            info = table.info;
+        }
+
+        public Builder id(long value) {
+            id = value;
+            return this;
+        }
+
+        public Builder version(long value) {
+            version = value;
+            return this;
+        }
+
+        public Builder databaseId(long value) {
+            databaseId = value;
+            return this;
+        }
+
+        public Builder name(String value) {
+            name = value;
+            return this;
+        }
+
+        public Builder columns(List<ColumnDescriptor> value) {
+            columns = value;
+            return this;
+        }
+
+        public Builder keyOrdinals(List<Integer> value) {
+            keyOrdinals = value;
+            return this;
+        }
+
+        public Builder indexes(List<IndexDescriptor> value) {
+            indexes = value;
+            return this;
+        }
+
+        public Builder nextIndexId(long value) {
+            nextIndexId = value;
+            return this;
+        }
+
+        public Builder acl(Acl value) {
+            acl = value;
+            return this;
+        }
+
+        public Builder nextColumnId(int value) {
+            nextColumnId = value;
+            return this;
+        }
+
+        public Builder primaryIndexId(long value) {
+            primaryIndexId = value;
+            return this;
+        }
+
+        public Builder primaryKeyName(String value) {
+            primaryKeyName = value;
+            return this;
+        }
+
+        public Builder constraints(Constraints value) {
+            constraints = value;
+            return this;
+        }
+
+        public Builder info(ObjectInfo value) {
+            info = value;
+            return this;
+        }
+
+        public TableDescriptor build() {
+            return new TableDescriptor(
+                    id,
+                    version,
+                    databaseId,
+                    name,
+                    columns,
+                    keyOrdinals,
+                    indexes,
+                    nextIndexId,
+                    acl,
+                    nextColumnId,
+                    primaryIndexId,
+                    primaryKeyName,
+                    constraints,
+                    info);
+        }
     }
 }

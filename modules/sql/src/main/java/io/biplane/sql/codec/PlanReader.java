@@ -57,6 +57,10 @@ final class PlanReader {
         return in.text();
     }
 
+    byte[] bytes() {
+        return in.varBytes();
+    }
+
     <E extends Enum<E>> E constant(E[] values) {
         return in.constant(values);
     }

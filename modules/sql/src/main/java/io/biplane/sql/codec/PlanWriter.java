@@ -49,6 +49,11 @@ final class PlanWriter {
         return this;
     }
 
+    PlanWriter bytes(byte[] value) {
+        out.varBytes(value);
+        return this;
+    }
+
     PlanWriter constant(Enum<?> value) {
         out.constant(value);
         return this;

@@ -3,8 +3,10 @@ package io.biplane.sql.codec;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.catalog.TableSections;
 
 /** A table as a plan sees it. */
 final class TableCodec {
@@ -17,8 +19,13 @@ final class TableCodec {
     private TableCodec() {}
 
     static void write(TableDescriptor table, PlanWriter out) {
-        out.number(table.id())
-                .number(table.version())
+        // Version 0 announces sections, so a table without them costs no byte for that.
+        byte[] sections = TableSections.encode(table);
+        out.number(table.id());
+        if (sections.length > 0 || table.version() == 0) {
+            out.number(0).bytes(sections);
+        }
+        out.number(table.version())
                 .number(table.databaseId())
                 .text(table.name())
                 .list(table.columns(), TableCodec::write)
@@ -28,9 +35,12 @@ final class TableCodec {
     }
 
     static TableDescriptor read(PlanReader in) {
+        long id = in.longNumber();
+        long version = in.longNumber();
+        byte[] sections = version == 0 ? in.bytes() : new byte[0];
         TableDescriptor table = new TableDescriptor(
-                in.longNumber(),
-                in.longNumber(),
+                id,
+                version == 0 ? in.longNumber() : version,
                 in.longNumber(),
                 in.text(),
                 in.list(TableCodec::column),
@@ -42,7 +52,7 @@ final class TableCodec {
             throw new CorruptDataException(
                     Reason.OVERSIZED, cells + " columns in the indexes of one table");
         }
-        return table;
+        return TableSections.decode(sections, table);
     }
 
     private static void write(ColumnDescriptor column, PlanWriter out) {
@@ -84,6 +94,6 @@ final class TableCodec {
                 in.list(PlanReader::number),
                 in.flag(),
                 in.maybe(PlanReader::text),
-                in.flag());
+                in.flag() ? ElementState.PUBLIC : ElementState.WRITE_ONLY);
     }
 }

@@ -84,15 +84,11 @@ public final class CatalogImport {
         store.create(
                 transaction,
                 name,
-                new TableDescriptor(
-                        id,
-                        1,
-                        databaseId,
-                        name.table(),
-                        model.columns(),
-                        model.keyOrdinals(),
-                        model.indexes(),
-                        model.nextIndexId(),
-                        model.acl()));
+                model.toBuilder()
+                        .id(id)
+                        .version(1)
+                        .databaseId(databaseId)
+                        .name(name.table())
+                        .build());
     }
 }

@@ -4,6 +4,7 @@ import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement.IndexColumn;
 import io.biplane.sql.ast.Statement.IndexDefinition;
 import io.biplane.sql.bind.Binder;
+import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -59,7 +60,7 @@ final class IndexDefinitions {
                 stored,
                 index.isUnique(),
                 index.where().map(where -> Binder.indexPredicateSql(where, table, settings)),
-                isReadable));
+                isReadable ? ElementState.PUBLIC : ElementState.WRITE_ONLY));
     }
 
     private static int ordinal(TableDescriptor table, Name column) {
