@@ -27,6 +27,7 @@ import java.util.Optional;
  * @param meta the transaction, if it holds locks or intents. The batch does not wait for those
  * @param locking with a strength, the batch needs {@code meta} and may hold only gets and scans
  * @param observed clock readings that narrow the uncertainty of a read on those nodes
+ * @param isBackground whether it may wait for its tenant's other work on an overloaded node
  */
 public record BatchRequest(
         TenantId tenant,
@@ -38,7 +39,8 @@ public record BatchRequest(
         long epoch,
         Optional<TxnMeta> meta,
         Locking locking,
-        List<ObservedTimestamp> observed) {
+        List<ObservedTimestamp> observed,
+        boolean isBackground) {
     public BatchRequest {
         observed = List.copyOf(observed);
         requests = List.copyOf(requests);
@@ -54,6 +56,32 @@ public record BatchRequest(
             throw new IllegalArgumentException(
                     "a locking read needs a transaction, and can only get and scan");
         }
+    }
+
+    /** A batch of normal priority. */
+    public BatchRequest(
+            TenantId tenant,
+            TxnId txn,
+            Timestamp readAt,
+            Timestamp uncertainTo,
+            List<KvRequest> requests,
+            Timestamp deadline,
+            long epoch,
+            Optional<TxnMeta> meta,
+            Locking locking,
+            List<ObservedTimestamp> observed) {
+        this(
+                tenant,
+                txn,
+                readAt,
+                uncertainTo,
+                requests,
+                deadline,
+                epoch,
+                meta,
+                locking,
+                observed,
+                false);
     }
 
     /** A batch without observed timestamps. */
@@ -127,7 +155,25 @@ public record BatchRequest(
                 token,
                 meta,
                 locking,
-                observed);
+                observed,
+                isBackground);
+    }
+
+    public BatchRequest withBackground(boolean mayWait) {
+        return mayWait == isBackground
+                ? this
+                : new BatchRequest(
+                        tenant,
+                        txn,
+                        readAt,
+                        uncertainTo,
+                        requests,
+                        deadline,
+                        epoch,
+                        meta,
+                        locking,
+                        observed,
+                        mayWait);
     }
 
     public BatchRequest withMeta(TxnMeta holder) {
@@ -141,12 +187,23 @@ public record BatchRequest(
                 epoch,
                 Optional.of(holder),
                 locking,
-                observed);
+                observed,
+                isBackground);
     }
 
     public BatchRequest withLocking(Locking how) {
         return new BatchRequest(
-                tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, how, observed);
+                tenant,
+                txn,
+                readAt,
+                uncertainTo,
+                requests,
+                deadline,
+                epoch,
+                meta,
+                how,
+                observed,
+                isBackground);
     }
 
     public BatchRequest withObserved(List<ObservedTimestamp> readings) {
@@ -160,7 +217,8 @@ public record BatchRequest(
                 epoch,
                 meta,
                 locking,
-                readings);
+                readings,
+                isBackground);
     }
 
     /**

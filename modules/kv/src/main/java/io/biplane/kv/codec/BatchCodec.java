@@ -52,6 +52,7 @@ public final class BatchCodec {
     private static final int HAS_META = 4;
     private static final int HAS_LOCKING = 8;
     private static final int HAS_OBSERVED = 16;
+    private static final int IS_BACKGROUND = 32;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -73,7 +74,8 @@ public final class BatchCodec {
                 | (batch.epoch() > 0 ? HAS_EPOCH : 0)
                 | (batch.meta().isPresent() ? HAS_META : 0)
                 | (hasLocking ? HAS_LOCKING : 0)
-                | (batch.observed().isEmpty() ? 0 : HAS_OBSERVED));
+                | (batch.observed().isEmpty() ? 0 : HAS_OBSERVED)
+                | (batch.isBackground() ? IS_BACKGROUND : 0));
         if (hasDeadline) {
             out.timestamp(batch.deadline());
         }
@@ -183,7 +185,13 @@ public final class BatchCodec {
             in.endSection(outer);
         }
         int flags = in.u8();
-        if (flags > (HAS_DEADLINE | HAS_EPOCH | HAS_META | HAS_LOCKING | HAS_OBSERVED)) {
+        if (flags
+                > (HAS_DEADLINE
+                        | HAS_EPOCH
+                        | HAS_META
+                        | HAS_LOCKING
+                        | HAS_OBSERVED
+                        | IS_BACKGROUND)) {
             throw new CorruptDataException(Reason.MALFORMED, "unknown batch flags " + flags);
         }
         Timestamp deadline = (flags & HAS_DEADLINE) != 0 ? in.timestamp() : Timestamp.MAX;
@@ -205,7 +213,8 @@ public final class BatchCodec {
                 epoch,
                 meta,
                 locking,
-                observed);
+                observed,
+                (flags & IS_BACKGROUND) != 0);
     }
 
     private static KvRequest readRequest(ByteReader in) {

@@ -134,7 +134,8 @@ final class ReadSplit {
                         batch.isHistorical() ? batch.epoch() : 0,
                         batch.meta(),
                         batch.locking(),
-                        batch.observed()));
+                        batch.observed(),
+                        batch.isBackground()));
     }
 
     private static KvRequest piece(Item item, Span range) {
@@ -218,6 +219,8 @@ final class ReadSplit {
                 Timestamp.MAX,
                 0,
                 batch.meta(),
-                batch.locking()));
+                batch.locking(),
+                List.of(),
+                batch.isBackground()));
     }
 }

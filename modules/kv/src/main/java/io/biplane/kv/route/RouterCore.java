@@ -252,7 +252,9 @@ final class RouterCore {
                 Timestamp.MAX,
                 0,
                 batch.meta(),
-                batch.locking());
+                batch.locking(),
+                List.of(),
+                batch.isBackground());
     }
 
     private void advanceSplit(Send send, long nowNanos) {

@@ -51,6 +51,7 @@ public final class KvPort implements KvConnection {
 
     private long lastRequestId;
     private int openCommits;
+    private boolean isBackground;
     /** Told the id of each batch as it is sent. */
     private Consumer<TxnId> onSend = batch -> {};
 
@@ -92,6 +93,11 @@ public final class KvPort implements KvConnection {
     /** Sets the listener that gets the time of each commit that wrote something. */
     public void onCommitted(Consumer<Timestamp> listener) {
         onCommitted = listener;
+    }
+
+    /** Sets whether the batches sent from now on have low priority in admission control. */
+    public void setBackground(boolean mayWait) {
+        isBackground = mayWait;
     }
 
     void committed(Timestamp at) {
@@ -197,7 +203,7 @@ public final class KvPort implements KvConnection {
         pending.put(id, promise);
         onSend.accept(batch.txn());
         BatchRequest sent = setup.epoch() == 0 ? batch : batch.withEpoch(setup.epoch());
-        setup.client().tell(new KvClient.Send(sent, id, answers));
+        setup.client().tell(new KvClient.Send(sent.withBackground(isBackground), id, answers));
         return promise;
     }
 
