@@ -84,7 +84,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -127,7 +127,7 @@ limitPart
     | OFFSET expr (ROW | ROWS)?
     ;
 
-/** NO, NOWAIT and SKIP LOCKED are no keywords elsewhere. */
+/** NOWAIT and SKIP LOCKED are no keywords elsewhere. */
 lockingClause
     : FOR ((no=name KEY)? UPDATE | KEY? SHARE) (OF tables+=name (COMMA tables+=name)*)?
       (policy=IDENTIFIER locked=IDENTIFIER?)?
@@ -164,23 +164,33 @@ createTable
 storageParameter : name (EQ expr)? ;
 
 tableElement
-    : (CONSTRAINT name)? PRIMARY KEY nameList     # primaryKeyElement
-    | (CONSTRAINT name)? UNIQUE indexColumns      # uniqueElement
+    : tableConstraint                             # constraintElement
     | UNIQUE? INDEX name? indexColumns storing? where? # indexElement
-    | (CONSTRAINT name)? CHECK LPAREN expr RPAREN # checkElement
     | FAMILY name? nameList                       # familyElement
-    | name typeName columnConstraint*             # columnElement
+    | columnDefinition                            # columnElement
     ;
 
+columnDefinition : name typeName columnConstraint* ;
+
 columnConstraint
-    : NOT NULL
-    | NULL
-    | PRIMARY KEY
-    | UNIQUE
-    | DEFAULT expr
-    | CHECK LPAREN expr RPAREN
-    | REFERENCES tableName nameList?
+    : (CONSTRAINT name)? (NOT NULL | NULL | DEFAULT expr | identity)
+    | (CONSTRAINT name)? (PRIMARY KEY | UNIQUE | CHECK LPAREN expr RPAREN | references) constraintTiming*
     ;
+
+/** ALWAYS and STORED are matched as names. */
+identity : GENERATED (BY DEFAULT | always=name) AS (IDENTITY | LPAREN expr RPAREN stored=name) ;
+
+tableConstraint
+    : (CONSTRAINT name)?
+      (PRIMARY KEY nameList | UNIQUE indexColumns | CHECK LPAREN expr RPAREN | FOREIGN KEY nameList references)
+      constraintTiming*
+    ;
+
+/** SIMPLE, ACTION and DEFERRED are matched as names. */
+references : REFERENCES tableName nameList? (MATCH_WORD (FULL | kind=name))? referentialAction* ;
+referentialAction : ON (DELETE | UPDATE) (CASCADE | RESTRICT | SET (NULL | DEFAULT) nameList? | NO name) ;
+constraintTiming : NOT? DEFERRABLE | INITIALLY (IMMEDIATE | IDENTIFIER) ;
+constraintWord : GENERATED | IDENTITY | MATCH_WORD | NO ;
 
 createIndex
     : CREATE UNIQUE? INDEX (IF NOT EXISTS)? name? ON tableName indexColumns storing? where?
@@ -592,6 +602,7 @@ anyName : name | ALL | AND | ANY | ARRAY | AS | ASC | BOTH | CASE | CAST | COLLA
     | DISTINCT | ELSE | END | EXCEPT | FALSE | FOR | FROM | GROUP | HAVING | IN | INTERSECT | INTO
     | IS | JOIN | LATERAL | LEADING | LIKE | LIMIT | NOT | NULL | OFFSET | ON | OR | ORDER | PRIMARY
     | RETURNING | SELECT | SESSION_USER | SOME | SUBSTRING | TABLE | THEN | TO | TRAILING | TRIM | TRUE
+    | DEFERRABLE | FOREIGN | INITIALLY
     | UNION | UNIQUE | USING | WHEN | WHERE | WITH ;
 
 name : IDENTIFIER | QUOTED_IDENTIFIER | nonReserved ;
@@ -607,6 +618,7 @@ nonReserved
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
     | RELEASE | SAVEPOINT
+    | constraintWord
     | BACKUP | BACKUPS | RESTORE
     | jobWord | statusWord | replicationWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
@@ -618,6 +630,8 @@ nonReserved
 
 RELEASE : 'release' ; SAVEPOINT : 'savepoint' ;
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
+DEFERRABLE : 'deferrable' ; FOREIGN : 'foreign' ; GENERATED : 'generated' ; IDENTITY : 'identity' ; INITIALLY : 'initially' ;
+MATCH_WORD : 'match' ; NO : 'no' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 CAPABILITIES : 'capabilities' ; CAPABILITY : 'capability' ;

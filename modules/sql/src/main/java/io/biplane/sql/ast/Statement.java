@@ -98,16 +98,27 @@ public sealed interface Statement
     /**
      * A table as written.
      *
+     * @param constraints all but the unique ones, which are among {@code indexes}
      * @param ignored names of storage parameters that have no meaning here
      */
     record CreateTable(
             boolean isIfNotExists,
             TableName name,
             List<ColumnDefinition> columns,
-            List<Name> primaryKey,
+            List<ConstraintDefinition> constraints,
             List<IndexDefinition> indexes,
             List<Name> ignored)
-            implements Schema {}
+            implements Schema {
+        /** The columns of the primary key; none if there is no such constraint. */
+        public List<Name> primaryKey() {
+            for (ConstraintDefinition constraint : constraints) {
+                if (constraint instanceof ConstraintDefinition.PrimaryKey key) {
+                    return key.columns();
+                }
+            }
+            return List.of();
+        }
+    }
 
     /**
      * An index as written.
@@ -133,9 +144,17 @@ public sealed interface Statement
     record DropIndex(boolean isIfExists, Optional<TableName> table, Name index) implements Schema {}
 
     record ColumnDefinition(
-            Name name, Expr.TypeName type, boolean isNotNull, Optional<Expr> defaultValue) {}
+            Name name,
+            Expr.TypeName type,
+            boolean isNotNull,
+            Optional<Expr> defaultValue,
+            Optional<Identity> identity) {}
 
-    record DropTable(boolean isIfExists, List<TableName> names) implements Schema {}
+    /** {@code GENERATED ALWAYS | BY DEFAULT AS IDENTITY}. */
+    record Identity(boolean isAlways, int position) {}
+
+    record DropTable(boolean isIfExists, List<TableName> names, boolean isCascade)
+            implements Schema {}
 
     /** @param from a database, a schema, or both */
     record ShowTables(Optional<TableName> from) implements Schema {}

@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
@@ -7,6 +8,7 @@ import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextSettings;
@@ -31,6 +33,10 @@ final class TableDefinitions {
      */
     static TableDescriptor describe(Statement.CreateTable create, long id, TextSettings settings) {
         List<ColumnDescriptor> columns = new ArrayList<>();
+        if (create.constraints().stream()
+                .anyMatch(one -> !(one instanceof ConstraintDefinition.PrimaryKey))) {
+            throw Unsupported.TABLE_ELEMENT.at(0, "CHECK or REFERENCES").toException();
+        }
         if (create.columns().size() > COLUMNS_MAX) {
             throw new SqlException(
                     SqlState.TOO_MANY_COLUMNS,

@@ -49,7 +49,7 @@ final class AstBuilder {
             throw Unsupported.WITH_BEFORE_CHANGE.at(Names.position(kind)).toException();
         }
         if (kind instanceof BiplaneSqlParser.CreateTableContext create) {
-            return createTable(create);
+            return new TableBuilder(exprs).create(create);
         }
         if (kind instanceof BiplaneSqlParser.CreateIndexContext create) {
             return IndexBuilder.create(create, exprs.queries().where(create.where()));
@@ -167,102 +167,12 @@ final class AstBuilder {
                 options.stream().distinct().toList(), statement(context.statement()));
     }
 
-    private Statement createTable(BiplaneSqlParser.CreateTableContext context) {
-        List<Statement.ColumnDefinition> columns = new ArrayList<>();
-        List<Name> primaryKey = new ArrayList<>();
-        List<Statement.IndexDefinition> indexes = new ArrayList<>();
-        for (BiplaneSqlParser.TableElementContext element : context.tableElement()) {
-            if (element instanceof BiplaneSqlParser.ColumnElementContext column) {
-                columns.add(column(column, primaryKey));
-                IndexBuilder.unique(column).ifPresent(indexes::add);
-            } else if (element instanceof BiplaneSqlParser.UniqueElementContext unique) {
-                indexes.add(IndexBuilder.unique(unique));
-            } else if (element instanceof BiplaneSqlParser.IndexElementContext index) {
-                indexes.add(IndexBuilder.index(index, exprs.queries().where(index.where())));
-            } else if (element instanceof BiplaneSqlParser.PrimaryKeyElementContext key) {
-                rejectSecondPrimaryKey(primaryKey, element);
-                rejectDescending(key.nameList());
-                primaryKey.addAll(Names.names(key.nameList().name()));
-            } else if (!(element instanceof BiplaneSqlParser.FamilyElementContext)) {
-                throw Unsupported.TABLE_ELEMENT
-                        .at(
-                                Names.position(element),
-                                element.getStart().getText().toUpperCase(Locale.ROOT))
-                        .toException();
-            }
-        }
-        return new Statement.CreateTable(
-                context.IF() != null,
-                Names.table(context.tableName()),
-                columns,
-                primaryKey,
-                indexes,
-                ignored(context.storageParameter()));
-    }
-
-    /** Source: CockroachDB takes the same without effect ("CREATE TABLE", storage parameters). */
-    private static List<Name> ignored(List<BiplaneSqlParser.StorageParameterContext> parameters) {
-        List<Name> names = new ArrayList<>();
-        for (BiplaneSqlParser.StorageParameterContext parameter : parameters) {
-            Name name = Names.name(parameter.name());
-            if (!name.text().equals("fillfactor") && !name.text().startsWith("autovacuum_")) {
-                throw Unsupported.TABLE_ELEMENT
-                        .at(Names.position(parameter), name.text())
-                        .toException();
-            }
-            names.add(name);
-        }
-        return names;
-    }
-
-    private Statement.ColumnDefinition column(
-            BiplaneSqlParser.ColumnElementContext context, List<Name> primaryKey) {
-        boolean isNotNull = false;
-        Optional<Expr> defaultValue = Optional.empty();
-        for (BiplaneSqlParser.ColumnConstraintContext constraint : context.columnConstraint()) {
-            if (constraint.PRIMARY() != null) {
-                rejectSecondPrimaryKey(primaryKey, constraint);
-                primaryKey.add(Names.name(context.name()));
-            } else if (constraint.DEFAULT() != null) {
-                defaultValue = Optional.of(exprs.expr(constraint.expr()));
-            } else if (constraint.NOT() != null) {
-                isNotNull = true;
-            } else if (constraint.NULL() == null && constraint.UNIQUE() == null) {
-                throw Unsupported.TABLE_ELEMENT
-                        .at(
-                                Names.position(constraint),
-                                constraint.getStart().getText().toUpperCase(Locale.ROOT))
-                        .toException();
-            }
-        }
-        return new Statement.ColumnDefinition(
-                Names.name(context.name()),
-                exprs.typeName(context.typeName()),
-                isNotNull,
-                defaultValue);
-    }
-
-    private static void rejectSecondPrimaryKey(List<Name> primaryKey, ParserRuleContext at) {
-        if (!primaryKey.isEmpty()) {
-            throw new SqlException(
-                    SqlState.INVALID_TABLE_DEFINITION,
-                    "multiple primary keys for table are not allowed",
-                    Names.position(at));
-        }
-    }
-
-    private static void rejectDescending(BiplaneSqlParser.NameListContext context) {
-        if (!context.DESC().isEmpty()) {
-            throw Unsupported.DESCENDING_KEY.at(Names.position(context)).toException();
-        }
-    }
-
     private static Statement dropTable(BiplaneSqlParser.DropTableContext context) {
         List<TableName> names = new ArrayList<>();
         for (BiplaneSqlParser.TableNameContext name : context.tableName()) {
             names.add(Names.table(name));
         }
-        return new Statement.DropTable(context.IF() != null, names);
+        return new Statement.DropTable(context.IF() != null, names, context.CASCADE() != null);
     }
 
     private static Statement showTables(BiplaneSqlParser.ShowTablesContext context) {

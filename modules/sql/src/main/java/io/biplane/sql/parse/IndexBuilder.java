@@ -32,30 +32,6 @@ final class IndexBuilder {
                 Names.name(context.name()));
     }
 
-    /** The index of a column that is UNIQUE, if it is. */
-    static Optional<IndexDefinition> unique(BiplaneSqlParser.ColumnElementContext column) {
-        return column.columnConstraint().stream()
-                .filter(constraint -> constraint.UNIQUE() != null)
-                .findFirst()
-                .map(constraint -> new IndexDefinition(
-                        Optional.empty(),
-                        true,
-                        List.of(new IndexColumn(Names.name(column.name()), false)),
-                        List.of(),
-                        Optional.empty(),
-                        Names.position(constraint)));
-    }
-
-    static IndexDefinition unique(BiplaneSqlParser.UniqueElementContext element) {
-        return new IndexDefinition(
-                Optional.ofNullable(element.name()).map(Names::name),
-                true,
-                columns(element.indexColumns()),
-                List.of(),
-                Optional.empty(),
-                Names.position(element));
-    }
-
     static IndexDefinition index(
             BiplaneSqlParser.IndexElementContext element, Optional<Expr> where) {
         return new IndexDefinition(
@@ -67,7 +43,7 @@ final class IndexBuilder {
                 Names.position(element));
     }
 
-    private static List<IndexColumn> columns(BiplaneSqlParser.IndexColumnsContext context) {
+    static List<IndexColumn> columns(BiplaneSqlParser.IndexColumnsContext context) {
         return context.indexColumn().stream()
                 .map(column -> new IndexColumn(Names.name(column.name()), column.DESC() != null))
                 .toList();

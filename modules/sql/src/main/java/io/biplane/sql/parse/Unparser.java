@@ -136,10 +136,8 @@ public final class Unparser {
         }
         if (schema instanceof Statement.CreateTable create) {
             List<String> elements = new ArrayList<>();
-            create.columns().forEach(column -> elements.add(column(column)));
-            if (!create.primaryKey().isEmpty()) {
-                elements.add("PRIMARY KEY " + names(create.primaryKey()));
-            }
+            create.columns().forEach(column -> elements.add(TableUnparser.column(column)));
+            create.constraints().forEach(one -> elements.add(TableUnparser.constraint(one)));
             create.indexes()
                     .forEach(index -> elements.add(
                             (index.isUnique() ? "UNIQUE INDEX" : "INDEX") + index(index)));
@@ -161,7 +159,7 @@ public final class Unparser {
         }
         if (schema instanceof Statement.DropTable drop) {
             return "DROP TABLE " + (drop.isIfExists() ? "IF EXISTS " : "")
-                    + list(drop.names(), Unparser::table);
+                    + list(drop.names(), Unparser::table) + (drop.isCascade() ? " CASCADE" : "");
         }
         if (schema instanceof Statement.ShowCreateTable show) {
             return "SHOW CREATE TABLE " + table(show.name());
@@ -191,7 +189,7 @@ public final class Unparser {
         return index.name().map(name -> " " + name(name.text())).orElse("") + columns(index);
     }
 
-    private static String columns(Statement.IndexDefinition index) {
+    static String columns(Statement.IndexDefinition index) {
         return " ("
                 + list(
                         index.columns(),
@@ -200,12 +198,6 @@ public final class Unparser {
                 + ")"
                 + (index.storing().isEmpty() ? "" : " STORING " + names(index.storing()))
                 + clause(" WHERE ", index.where());
-    }
-
-    private static String column(Statement.ColumnDefinition column) {
-        return name(column.name().text()) + " " + ExprUnparser.type(column.type())
-                + (column.isNotNull() ? " NOT NULL" : "")
-                + clause(" DEFAULT ", column.defaultValue());
     }
 
     private static String session(Statement.Session session) {

@@ -1,0 +1,50 @@
+package io.biplane.sql.parse;
+
+import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.Statement;
+
+import org.jspecify.annotations.NullMarked;
+
+/** The canonical text of column and constraint definitions. */
+@NullMarked
+final class TableUnparser {
+    private TableUnparser() {}
+
+    static String column(Statement.ColumnDefinition column) {
+        return Unparser.name(column.name().text()) + " " + ExprUnparser.type(column.type())
+                + (column.isNotNull() ? " NOT NULL" : "")
+                + Unparser.clause(" DEFAULT ", column.defaultValue())
+                + column.identity().map(TableUnparser::identity).orElse("");
+    }
+
+    private static String identity(Statement.Identity identity) {
+        return " GENERATED " + (identity.isAlways() ? "ALWAYS" : "BY DEFAULT") + " AS IDENTITY";
+    }
+
+    static String constraint(ConstraintDefinition constraint) {
+        return constraint
+                        .name()
+                        .map(name -> "CONSTRAINT " + Unparser.name(name.text()) + " ")
+                        .orElse("")
+                + body(constraint);
+    }
+
+    private static String body(ConstraintDefinition constraint) {
+        if (constraint instanceof ConstraintDefinition.PrimaryKey key) {
+            return "PRIMARY KEY " + Unparser.names(key.columns());
+        }
+        if (constraint instanceof ConstraintDefinition.Unique unique) {
+            return "UNIQUE" + Unparser.columns(unique.index());
+        }
+        if (constraint instanceof ConstraintDefinition.Check check) {
+            return "CHECK (" + ExprUnparser.unparse(check.condition()) + ")";
+        }
+        ConstraintDefinition.ForeignKey key = (ConstraintDefinition.ForeignKey) constraint;
+        return "FOREIGN KEY " + Unparser.names(key.columns())
+                + " REFERENCES " + Unparser.table(key.table())
+                + (key.referenced().isEmpty() ? "" : " " + Unparser.names(key.referenced()))
+                + (key.isMatchFull() ? " MATCH FULL" : "")
+                + " ON DELETE " + key.onDelete().text()
+                + " ON UPDATE " + key.onUpdate().text();
+    }
+}
