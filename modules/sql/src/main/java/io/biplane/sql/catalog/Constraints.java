@@ -1,17 +1,149 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+import io.biplane.sql.ast.ConstraintDefinition.Action;
+
 import org.jspecify.annotations.NullMarked;
 
-/** The CHECK and foreign key constraints of a table. They refer to columns by id. */
-@NullMarked
-public record Constraints() {
-    public static final Constraints NONE = new Constraints();
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
-    public byte[] encode() {
-        return new byte[0];
+/**
+ * The CHECK and foreign key constraints of a table. Its primary key and unique constraints are
+ * indexes.
+ *
+ * @param all in the order in which they were added
+ * @param wasReferenced whether a foreign key has ever referenced the table. The keys are stored
+ *     with the referencing tables only; this spares other tables the search for them
+ */
+@NullMarked
+public record Constraints(List<Constraint> all, boolean wasReferenced) {
+    public static final Constraints NONE = new Constraints(List.of(), false);
+
+    private static final int FORMAT = 1;
+
+    public Constraints {
+        all = List.copyOf(all);
     }
 
+    public List<Constraint.Check> checks() {
+        return only(Constraint.Check.class);
+    }
+
+    public List<Constraint.ForeignKey> foreignKeys() {
+        return only(Constraint.ForeignKey.class);
+    }
+
+    private <T> List<T> only(Class<T> kind) {
+        return all.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    public Optional<Constraint> named(String name) {
+        return all.stream().filter(one -> one.name().equals(name)).findFirst();
+    }
+
+    public boolean has(String name) {
+        return named(name).isPresent();
+    }
+
+    public boolean isValidated(String name) {
+        return named(name).filter(Constraint::isValidated).isPresent();
+    }
+
+    public Constraints with(Constraint constraint) {
+        List<Constraint> more = new ArrayList<>(all);
+        more.add(constraint);
+        return new Constraints(more, wasReferenced);
+    }
+
+    public Constraints referenced() {
+        return new Constraints(all, true);
+    }
+
+    public Constraints validated(String name) {
+        return map(one -> one.name().equals(name) ? one.with(name, true) : one);
+    }
+
+    public Constraints renamed(String name, String newName) {
+        return map(one -> one.name().equals(name) ? one.with(newName, one.isValidated()) : one);
+    }
+
+    public Constraints without(String name) {
+        return without(one -> one.name().equals(name));
+    }
+
+    public Constraints without(Predicate<Constraint> isDropped) {
+        return new Constraints(all.stream().filter(isDropped.negate()).toList(), wasReferenced);
+    }
+
+    /** The same after the referenced tables have got other ids. */
+    public Constraints withTableIds(LongUnaryOperator newId) {
+        return map(one -> one instanceof Constraint.ForeignKey key
+                ? key.to(newId.applyAsLong(key.tableId()))
+                : one);
+    }
+
+    public Constraints map(UnaryOperator<Constraint> change) {
+        return new Constraints(all.stream().map(change).toList(), wasReferenced);
+    }
+
+    public byte[] encode() {
+        ByteWriter out = new ByteWriter(64).u8(FORMAT).bool(wasReferenced).varint(all.size());
+        for (Constraint one : all) {
+            out.text(one.name()).bool(one.isValidated());
+            write(out, one.columnIds());
+            if (one instanceof Constraint.ForeignKey key) {
+                out.bool(true).varint(key.tableId());
+                write(out, key.referencedIds());
+                out.bool(key.isMatchFull()).constant(key.onDelete()).constant(key.onUpdate());
+            } else {
+                out.bool(false).text(((Constraint.Check) one).sql());
+            }
+        }
+        return out.toBytes();
+    }
+
+    private static void write(ByteWriter out, List<Integer> ids) {
+        out.varint(ids.size());
+        ids.forEach(out::varint);
+    }
+
+    /** Throws {@link io.biplane.base.codec.CorruptDataException}. */
     public static Constraints decode(byte[] bytes) {
-        return NONE;
+        ByteReader in = new ByteReader(bytes);
+        in.version(FORMAT);
+        boolean wasReferenced = in.bool();
+        List<Constraint> all = new ArrayList<>();
+        for (long left = in.varint(); left > 0; left--) {
+            String name = in.text();
+            boolean isValidated = in.bool();
+            List<Integer> columnIds = ids(in);
+            all.add(
+                    in.bool()
+                            ? new Constraint.ForeignKey(
+                                    name,
+                                    isValidated,
+                                    columnIds,
+                                    in.varint(),
+                                    ids(in),
+                                    in.bool(),
+                                    in.constant(Action.values()),
+                                    in.constant(Action.values()))
+                            : new Constraint.Check(name, isValidated, columnIds, in.text()));
+        }
+        return new Constraints(all, wasReferenced);
+    }
+
+    private static List<Integer> ids(ByteReader in) {
+        List<Integer> ids = new ArrayList<>();
+        for (long left = in.varint(); left > 0; left--) {
+            ids.add(in.varint32());
+        }
+        return List.copyOf(ids);
     }
 }

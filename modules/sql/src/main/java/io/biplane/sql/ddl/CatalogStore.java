@@ -288,12 +288,17 @@ public final class CatalogStore {
     void drop(KvTransaction transaction, long tableId, QualifiedName name) {
         transaction.put(CatalogKeys.namespace(tenantPrefix, name), bytes(DROPPED));
         transaction.delete(CatalogKeys.descriptor(tenantPrefix, tableId));
+        unmark(transaction, tableId);
+    }
+
+    /** Undoes {@link #markUnleasable}, in the transaction that the marker was written for. */
+    void unmark(KvTransaction transaction, long tableId) {
         transaction.delete(CatalogKeys.unleasable(tenantPrefix, tableId));
     }
 
     /**
-     * Marks the tables that have these names, until they are dropped. A server that has read the
-     * marker reads the descriptor at each commit that depends on it.
+     * Marks the tables that have these names, until they are dropped or unmarked. A server that has
+     * read the marker reads the descriptor at each commit that depends on it.
      *
      * @return whether any of the names belongs to a table
      */

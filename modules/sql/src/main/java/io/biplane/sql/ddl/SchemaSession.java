@@ -1,12 +1,14 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +21,8 @@ import java.util.function.Supplier;
  * @param searchPath the schemas of {@code search_path} that exist
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
+ * @param endLeases completes when every SQL server reads the descriptors of these tables at each
+ *     commit that depends on them
  * @param dropped clears the rows of dropped tables later
  */
 @NullMarked
@@ -29,4 +33,5 @@ public record SchemaSession(
         boolean isSafeUpdates,
         List<String> searchPath,
         Supplier<Promise<?>> leaseWait,
+        Function<List<QualifiedName>, Promise<Boolean>> endLeases,
         DroppedData dropped) {}

@@ -172,8 +172,9 @@ public final class SchemaStatements {
 
     /** Whether a change replaces or drops a descriptor that servers may have leased. */
     public static boolean isReplacing(Statement.Schema change) {
-        return !(change instanceof Statement.CreateTable
-                || change instanceof Statement.CreateDatabase);
+        return change instanceof Statement.CreateTable create
+                ? !ConstraintStatements.foreignKeys(create).isEmpty()
+                : !(change instanceof Statement.CreateDatabase);
     }
 
     /** Buffers a change within {@code transaction}; the command tag. */
@@ -183,7 +184,9 @@ public final class SchemaStatements {
             return create(create, transaction, session);
         }
         if (statement instanceof Statement.DropTable drop) {
-            return drop(drop, 0, transaction, session);
+            return new ConstraintStatements(store, transaction, session)
+                    .dropForeignKeys(drop)
+                    .flatMap(done -> drop(drop, 0, transaction, session));
         }
         if (statement instanceof Statement.CreateDatabase create) {
             return new DatabaseStatements(store).create(create, transaction, session.user());
@@ -227,7 +230,7 @@ public final class SchemaStatements {
             // acknowledge writes that nobody can read.
             Promise<?> free = entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
             return free.flatMap(released -> store.aclOfNew(transaction, entry, session.user()))
-                    .flatMap(acl -> store.allocateId(transaction).map(id -> {
+                    .flatMap(acl -> store.allocateId(transaction).flatMap(id -> {
                         store.create(
                                 transaction,
                                 qualified,
@@ -235,7 +238,9 @@ public final class SchemaStatements {
                                         .in(databaseId)
                                         .with(acl, 1));
                         made.add(id);
-                        return "CREATE TABLE";
+                        return new ConstraintStatements(store, transaction, session)
+                                .addForeignKeys(create, id, made)
+                                .map(done -> "CREATE TABLE");
                     }));
         });
     }

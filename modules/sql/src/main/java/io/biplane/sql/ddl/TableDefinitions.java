@@ -28,8 +28,8 @@ final class TableDefinitions {
     private TableDefinitions() {}
 
     /**
-     * The descriptor of the table that {@code create} describes; 42701, 42703, 42804 and so on if
-     * it cannot be.
+     * The descriptor of the table that {@code create} describes, without its foreign keys; 42701,
+     * 42703, 42804 and so on if it cannot be.
      */
     static TableDescriptor describe(Statement.CreateTable create, long id, TextSettings settings) {
         List<ColumnDescriptor> columns = new ArrayList<>();
@@ -65,8 +65,22 @@ final class TableDefinitions {
         }
         TableDescriptor table =
                 new TableDescriptor(id, 1, create.name().table(), columns, keyOrdinals);
+        for (ConstraintDefinition constraint : create.constraints()) {
+            if (constraint instanceof ConstraintDefinition.PrimaryKey key
+                    && key.name().isPresent()) {
+                table = table.toBuilder()
+                        .primaryKeyName(key.name().get().text())
+                        .build();
+            }
+        }
         for (Statement.IndexDefinition index : create.indexes()) {
             table = IndexDefinitions.add(table, index, true, settings);
+        }
+        for (ConstraintDefinition constraint : create.constraints()) {
+            if (constraint instanceof ConstraintDefinition.Check check) {
+                table = ConstraintDefinitions.check(table, check, true, settings)
+                        .table();
+            }
         }
         return table;
     }

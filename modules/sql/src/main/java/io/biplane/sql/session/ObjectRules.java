@@ -8,6 +8,7 @@ import static io.biplane.sql.privilege.ObjectPrivilege.USAGE;
 import static io.biplane.sql.privilege.ObjectPrivilege.ZONECONFIG;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query;
@@ -75,6 +76,7 @@ record ObjectRules(
         if (statement instanceof Statement.CreateTable create) {
             catalog.database(TableNames.qualify(create.name(), database).database())
                     .ifPresent(parent -> Securable.schemaOf(parent).require(user, CREATE));
+            checkReferences(create.constraints());
         } else if (statement instanceof Statement.DropTable drop) {
             drop.names()
                     .forEach(name -> catalog.table(TableNames.qualify(name, database))
@@ -151,6 +153,16 @@ record ObjectRules(
     private void requireAdmin(RangeStatement statement) {
         if (!user.isAdmin()) {
             throw Principal.onlyAdmins(statement.tag());
+        }
+    }
+
+    /** A foreign key changes the table that it references, and restricts its writers. */
+    private void checkReferences(List<ConstraintDefinition> constraints) {
+        for (ConstraintDefinition constraint : constraints) {
+            if (constraint instanceof ConstraintDefinition.ForeignKey key) {
+                catalog.table(TableNames.qualify(key.table(), database))
+                        .ifPresent(parent -> of(parent).require(user, CREATE));
+            }
         }
     }
 

@@ -85,6 +85,7 @@ final class SchemaRunner {
                 variables.isOn("sql_safe_updates"),
                 SystemCatalog.searchPath(view),
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
+                this::endLeasesOn,
                 controlPlane.droppedData());
     }
 
