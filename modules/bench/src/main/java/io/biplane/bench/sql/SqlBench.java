@@ -1,6 +1,7 @@
 package io.biplane.bench.sql;
 
 import io.biplane.base.key.Key;
+import io.biplane.base.random.SimRandom;
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
 import io.biplane.sql.admin.ControlPlane;
@@ -225,7 +226,13 @@ public final class SqlBench {
 
     /** A clock that stands still. */
     private static final class StillEnvironment implements SessionEnvironment {
+        private final SimRandom random = new SimRandom(1, "sql.random");
         private long lastRowId;
+
+        @Override
+        public SimRandom random() {
+            return random;
+        }
 
         @Override
         public long nowMicros() {

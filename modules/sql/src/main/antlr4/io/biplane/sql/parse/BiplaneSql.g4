@@ -50,6 +50,7 @@ statement
     | sessionSetting
     | prepare
     | explain
+    | maintenance
     ;
 
 // ---- queries ----
@@ -84,7 +85,7 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -404,6 +405,14 @@ prepare
 
 explain : EXPLAIN ANALYZE? (LPAREN name (COMMA name)* RPAREN)? statement ;
 
+/** FREEZE, VERBOSE and an ANALYZE behind them are matched as names of tables, which are not used. */
+maintenance
+    : (VACUUM | ANALYZE) (LPAREN maintenanceOption (COMMA maintenanceOption)* RPAREN)?
+      FULL? (tableName nameList? COMMA?)*
+    ;
+
+maintenanceOption : (FULL | name) settingValue? ;
+
 // ---- control plane ----
 
 virtualCluster
@@ -523,16 +532,21 @@ otherOperator
     | NOT_MATCH_ANY_CASE
     | AMPERSAND
     | PIPE
+    | JSON_OPERATOR
     | OPERATOR LPAREN (name DOT)* operatorSymbol RPAREN
     ;
 
 operatorSymbol
     : CONCAT | MATCH | NOT_MATCH | MATCH_ANY_CASE | NOT_MATCH_ANY_CASE | EQ | NE | LT | LE | GT | GE
-    | PLUS | MINUS | STAR | SLASH | DOUBLE_SLASH | PERCENT | AMPERSAND | PIPE
+    | PLUS | MINUS | STAR | SLASH | DOUBLE_SLASH | PERCENT | AMPERSAND | PIPE | CARET | JSON_OPERATOR
     ;
 
 sum : product ((PLUS | MINUS) product)* ;
-product : sign ((STAR | SLASH | DOUBLE_SLASH | PERCENT) sign)* ;
+
+/** The builder binds ^ tighter, and AT TIME ZONE tighter still: two more layers would cost stack. */
+product : sign ((STAR | SLASH | DOUBLE_SLASH | PERCENT | CARET | atTimeZone) sign)* ;
+atTimeZone : at=IDENTIFIER TIME ZONE ;
+
 sign : (PLUS | MINUS) sign | castExpr (COLLATE collation)* ;
 collation : (name DOT)* anyName ;
 castExpr : subscripted (DOUBLE_COLON typeName)* ;
@@ -555,6 +569,9 @@ primary
     | EXISTS LPAREN select RPAREN
     | ARRAY LPAREN select RPAREN
     | ARRAY LBRACKET (expr (COMMA expr)*)? RBRACKET
+    | EXTRACT LPAREN (name | string) FROM expr RPAREN
+    | POSITION LPAREN concat IN concat RPAREN
+    | CURRENT_TIMESTAMP LPAREN precision=INTEGER RPAREN
     | functionCall (FILTER LPAREN where RPAREN)? (OVER LPAREN window RPAREN)?
     | bareFunction
     | SUBSTRING LPAREN expr (FROM expr)? (FOR expr)? (COMMA expr)* RPAREN
@@ -573,6 +590,8 @@ functionCall
 window
     : (PARTITION BY expr (COMMA expr)*)? (ORDER BY orderItem (COMMA orderItem)*)?
     ;
+
+functionWord : EXTRACT | POSITION | VACUUM ;
 
 caseExpr : CASE expr? (WHEN expr THEN expr)+ (ELSE expr)? END ;
 bareFunction
@@ -622,6 +641,7 @@ nonReserved
     | BACKUP | BACKUPS | RESTORE
     | jobWord | statusWord | replicationWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
+    | functionWord
     | grantWord
     | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
     ;
@@ -653,6 +673,7 @@ CURRENT_SCHEMA : 'current_schema' ; CURRENT_TIMESTAMP : 'current_timestamp' ; CU
 DEALLOCATE : 'deallocate' ; DISCARD : 'discard' ; DEFAULT : 'default' ; DELETE : 'delete' ; DESC : 'desc' ;
 DISTINCT : 'distinct' ; DO : 'do' ; DOUBLE : 'double' ; DROP : 'drop' ; ELSE : 'else' ;
 END : 'end' ; EXCEPT : 'except' ; EXECUTE : 'execute' ; EXISTS : 'exists' ; EXPLAIN : 'explain' ;
+EXTRACT : 'extract' ; POSITION : 'position' ; VACUUM : 'vacuum' ;
 EXPERIMENTAL_FINGERPRINTS : 'experimental_fingerprints' ;
 EXTERNAL : 'external' ; FALSE : 'false' ; FAMILY : 'family' ; FILTER : 'filter' ; FIRST : 'first' ; FOR : 'for' ;
 FROM : 'from' ; FULL : 'full' ; GROUP : 'group' ; HAVING : 'having' ; HIGH : 'high' ; IF : 'if' ;
@@ -682,6 +703,7 @@ LPAREN : '(' ; RPAREN : ')' ; LBRACKET : '[' ; RBRACKET : ']' ; COMMA : ',' ; SE
 DOT : '.' ; AT_SIGN : '@' ; DOUBLE_COLON : '::' ; EQ : '=' ; NE : '<>' | '!=' ; LE : '<=' ; GE : '>=' ; LT : '<' ;
 GT : '>' ; PLUS : '+' ; MINUS : '-' ; STAR : '*' ; DOUBLE_SLASH : '//' ; SLASH : '/' ;
 PERCENT : '%' ; CONCAT : '||' ; AMPERSAND : '&' ; PIPE : '|' ;
+CARET : '^' ; JSON_OPERATOR : '->' | '->>' | '#>' | '#>>' | '@>' | '<@' | '?' | '?|' | '?&' ;
 MATCH : '~' ; NOT_MATCH : '!~' ; MATCH_ANY_CASE : '~*' ; NOT_MATCH_ANY_CASE : '!~*' ;
 
 PLACEHOLDER : '$' [0-9]+ ;

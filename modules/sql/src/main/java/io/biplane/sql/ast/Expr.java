@@ -170,7 +170,17 @@ public sealed interface Expr {
         FLOOR_DIVIDE("//"),
         MODULO("%"),
         BIT_AND("&"),
-        BIT_OR("|");
+        BIT_OR("|"),
+        POWER("^"),
+        JSON_GET("->"),
+        JSON_GET_TEXT("->>"),
+        JSON_PATH("#>"),
+        JSON_PATH_TEXT("#>>"),
+        CONTAINS("@>"),
+        CONTAINED("<@"),
+        HAS_KEY("?"),
+        HAS_ANY_KEY("?|"),
+        HAS_ALL_KEYS("?&");
 
         private final String symbol;
 

@@ -262,6 +262,12 @@ public sealed interface Statement
         TEMP
     }
 
+    /** Accepted for the tools that send them; there is nothing for them to do. */
+    enum Maintenance implements Session {
+        VACUUM,
+        ANALYZE
+    }
+
     /** What connection pools send to reset features that a session here cannot have used. */
     enum PoolReset implements Session {
         SESSION_AUTHORIZATION("SET SESSION AUTHORIZATION DEFAULT", "SET"),

@@ -54,6 +54,8 @@ final class FunctionBinder {
             case "coalesce", "ifnull" -> new Scalar.Coalesce(sameArguments(call, 1));
             case "greatest" -> extreme(call, 1);
             case "least" -> extreme(call, -1);
+            case "rollup", "cube", "grouping" ->
+                throw Unsupported.GROUPING_SETS.at(call.position()).toException();
             case "nullif" -> nullIf(call);
             default -> overload(call);
         };

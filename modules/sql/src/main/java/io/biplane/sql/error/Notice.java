@@ -16,4 +16,14 @@ public record Notice(Severity severity, SqlError what) {
                         SqlState.SUCCESSFUL_COMPLETION,
                         "storage parameter \"" + parameter + "\" is ignored"));
     }
+
+    /** VACUUM or ANALYZE was accepted. */
+    public static Notice needless(String command) {
+        return new Notice(
+                Severity.NOTICE,
+                SqlError.of(
+                        SqlState.SUCCESSFUL_COMPLETION,
+                        command + " does nothing: old versions are removed automatically, and the"
+                                + " planner uses no statistics"));
+    }
 }

@@ -48,6 +48,20 @@ public enum Unsupported {
             "Send it alone: outside BEGIN, in a message of its own."),
     ON_CONFLICT_UPDATE(
             "ON CONFLICT DO UPDATE", "Use UPSERT to overwrite the row with the same primary key."),
+    ROUTINE("a user-defined function or procedure", "Write its statements in the application."),
+    TRIGGER("a trigger", "Make its changes in the application, in the same transaction."),
+    PARTITION("table partitioning", "Leave it out: tables are split into ranges automatically."),
+    GROUPING_SETS(
+            "grouping by GROUPING SETS, ROLLUP or CUBE",
+            "Write one query for each grouping, and combine them with UNION ALL."),
+    WITHIN_GROUP("WITHIN GROUP", "Use ORDER BY with LIMIT and OFFSET, or a window function."),
+    TEMPORARY(
+            "a temporary table, view or sequence",
+            "Create an ordinary one and drop it afterwards."),
+    MULTI_REGION("a multi-region clause", "Place replicas and leases with CONFIGURE ZONE."),
+    FORMAT_PATTERN(
+            "the to_char pattern %s",
+            "Use YYYY, MM, DD, HH24, MI, SS and MS, and put other letters in double quotes."),
     EXPLAIN("EXPLAIN of this statement", "Only queries and changes of rows have plans."),
     EXECUTE_EXECUTE("EXECUTE of EXECUTE", "Prepare the inner statement itself.");
 

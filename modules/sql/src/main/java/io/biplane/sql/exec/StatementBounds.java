@@ -13,6 +13,7 @@ public final class StatementBounds {
     private final MemoryMonitor session;
     private final int batchRows;
     private final TimeSlice slice;
+    private final TimeSlice.Yielding yielding;
     private final List<Promise<?>> changes = new ArrayList<>();
     private MemoryMonitor memory;
     private Cancellation cancellation = new Cancellation();
@@ -22,6 +23,7 @@ public final class StatementBounds {
         this.session = server.child("session", Long.MAX_VALUE);
         this.batchRows = batchRows;
         this.slice = new TimeSlice(yielding);
+        this.yielding = yielding;
         this.memory = session;
     }
 
@@ -61,6 +63,11 @@ public final class StatementBounds {
     /** Whether a change of this statement or an earlier one goes on. */
     public boolean isChanging() {
         return !changes.isEmpty();
+    }
+
+    /** Waits without using the CPU, unless the statement is cancelled first. */
+    public Promise<Boolean> sleep(long nanos) {
+        return nanos == 0 ? Promise.ready(true) : cancellation.orCancelled(yielding.sleep(nanos));
     }
 
     public Cancellation cancellation() {

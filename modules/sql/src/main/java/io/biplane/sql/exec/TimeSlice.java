@@ -27,6 +27,11 @@ public final class TimeSlice {
          * @param rows what it has computed, to be charged for
          */
         Promise<Long> yield(long rows);
+
+        /** Complete after so much virtual time; at once for callers that have no clock. */
+        default Promise<Boolean> sleep(long nanos) {
+            return Promise.ready(true);
+        }
     }
 
     public TimeSlice(Yielding yielding) {

@@ -78,6 +78,11 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.RelocateRangeContext relocate) {
             return RangeBuilder.relocate(relocate);
         }
+        if (kind instanceof BiplaneSqlParser.MaintenanceContext words) {
+            return words.VACUUM() == null
+                    ? Statement.Maintenance.ANALYZE
+                    : Statement.Maintenance.VACUUM;
+        }
         if (kind instanceof BiplaneSqlParser.ShowZonesContext show) {
             return ZoneBuilder.show(show);
         }

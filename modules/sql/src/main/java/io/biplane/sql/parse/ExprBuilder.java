@@ -15,6 +15,7 @@ import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -182,11 +183,10 @@ final class ExprBuilder {
 
     private Expr product(BiplaneSqlParser.ProductContext context) {
         List<BiplaneSqlParser.SignContext> operands = context.sign();
-        Expr left = sign(operands.get(0));
-        for (int i = 1; i < operands.size(); i++) {
-            left = binary(context, i, left, sign(operands.get(i)));
+        if (operands.size() == 1) {
+            return sign(operands.get(0));
         }
-        return left;
+        return new Products(context, operands.stream().map(this::sign).toList()).build();
     }
 
     private Expr sign(BiplaneSqlParser.SignContext context) {
@@ -250,6 +250,9 @@ final class ExprBuilder {
         }
         if (context.SUBSTRING() != null) {
             return substring(context, position);
+        }
+        if (context.EXTRACT() != null || context.POSITION() != null || context.precision != null) {
+            return standardCall(context, position);
         }
         if (context.TRIM() != null) {
             return trim(context, position);
@@ -324,6 +327,27 @@ final class ExprBuilder {
         return new Expr.FunctionCall("substring", arguments, false, false, position);
     }
 
+    /** EXTRACT, POSITION and CURRENT_TIMESTAMP(p), as the plain calls that they stand for. */
+    private Expr standardCall(BiplaneSqlParser.PrimaryContext context, int position) {
+        if (context.precision != null) {
+            List<Integer> digits = List.of(literals.smallNumber(context.precision));
+            return new Expr.Cast(
+                    new Expr.FunctionCall("current_timestamp", List.of(), false, false, position),
+                    new TypeName("timestamptz", digits, false, position),
+                    position);
+        }
+        if (context.POSITION() != null) {
+            List<Expr> arguments = List.of(concat(context.concat(1)), concat(context.concat(0)));
+            return new Expr.FunctionCall("position", arguments, false, false, position);
+        }
+        String field = context.name() == null
+                ? Names.string(context.string())
+                : Names.text(context.name());
+        List<Expr> arguments =
+                List.of(new Expr.StringLiteral(field, position), expr(context.expr(0)));
+        return new Expr.FunctionCall("extract", arguments, false, false, position);
+    }
+
     /** The characters to be taken off come first in the standard's form. */
     private Expr trim(BiplaneSqlParser.PrimaryContext context, int position) {
         List<Expr> arguments = exprs(context.expr());
@@ -378,7 +402,7 @@ final class ExprBuilder {
         return ((TerminalNode) operator).getSymbol().getStartIndex() + 1;
     }
 
-    private static BinaryOperator operator(Token token) {
+    static BinaryOperator operator(Token token) {
         return switch (token.getType()) {
             case BiplaneSqlLexer.EQ -> BinaryOperator.EQ;
             case BiplaneSqlLexer.NE -> BinaryOperator.NE;
@@ -399,6 +423,12 @@ final class ExprBuilder {
             case BiplaneSqlLexer.PERCENT -> BinaryOperator.MODULO;
             case BiplaneSqlLexer.AMPERSAND -> BinaryOperator.BIT_AND;
             case BiplaneSqlLexer.PIPE -> BinaryOperator.BIT_OR;
+            case BiplaneSqlLexer.CARET -> BinaryOperator.POWER;
+            case BiplaneSqlLexer.JSON_OPERATOR ->
+                Arrays.stream(BinaryOperator.values())
+                        .filter(operator -> operator.symbol().equals(token.getText()))
+                        .findFirst()
+                        .orElseThrow();
             default ->
                 throw new SqlException(SqlState.INTERNAL_ERROR, "no operator " + token.getText());
         };

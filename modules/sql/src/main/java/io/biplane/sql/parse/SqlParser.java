@@ -47,10 +47,14 @@ public final class SqlParser {
                 return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint, List.of());
             }
         }
-        UnsupportedStatements.check(tokens.getTokens());
-        BiplaneSqlParser.SingleStatementContext tree = parseTree(tokens);
         AstBuilder builder = new AstBuilder();
-        Statement statement = builder.statement(tree.statement());
+        Statement statement;
+        try {
+            UnsupportedStatements.check(tokens.getTokens());
+            statement = builder.statement(parseTree(tokens).statement());
+        } catch (SqlException failure) {
+            throw UnsupportedFeatures.explain(tokens.getTokens(), failure);
+        }
         boolean isOuter = statement instanceof Statement.Prepare;
         return new ParsedStatement(
                 statement,

@@ -252,6 +252,9 @@ public final class Unparser {
         if (session instanceof Statement.PoolReset reset) {
             return reset.text();
         }
+        if (session instanceof Statement.Maintenance maintenance) {
+            return maintenance.name();
+        }
         if (session instanceof Statement.Discard discard) {
             return "DISCARD " + discard;
         }

@@ -56,7 +56,6 @@ final class UnsupportedStatements {
                     "drop view"),
             new Group(
                     "The planner goes by rules and needs no statistics.",
-                    "analyze",
                     "create statistics",
                     "show statistics"),
             new Group("Send it to a node's PostgreSQL port, as psql does.", "copy"),
@@ -69,10 +68,6 @@ final class UnsupportedStatements {
                     "close",
                     "declare",
                     "fetch"),
-            new Group(
-                    "Create an ordinary table and drop it in the end.",
-                    "create temp",
-                    "create temporary"),
             new Group("Create an ordinary index.", "create inverted"),
             new Group(
                     "Use STRING, and check values in the application.", "create type", "drop type"),
@@ -84,7 +79,6 @@ final class UnsupportedStatements {
                     "notify",
                     "unlisten"),
             new Group("Leave it out: transactions are serializable, with or without it.", "lock"),
-            new Group("Leave it out: old versions go by themselves.", "vacuum"),
             new Group(
                     "Move one range at a time: ALTER RANGE 7 RELOCATE FROM 1 TO 4, or RELOCATE LEASE TO 4.",
                     "alter range"),
@@ -94,7 +88,6 @@ final class UnsupportedStatements {
                     "Nothing takes its place; the report of a run shows what the cluster did.",
                     "comment",
                     "create changefeed",
-                    "create function",
                     "show range"));
 
     /** What may follow the name in ALTER TABLE, INDEX, DATABASE and RANGE. */

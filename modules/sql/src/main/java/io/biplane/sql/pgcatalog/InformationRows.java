@@ -5,6 +5,7 @@ import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.types.Null;
+import io.biplane.sql.types.SecondsKind;
 import io.biplane.sql.types.SqlType;
 
 import java.util.ArrayList;
@@ -133,7 +134,9 @@ final class InformationRows {
                 isDecimal && type.width() > 0 ? type.width() : facts.precision(),
                 facts.radix(),
                 isDecimal && type.width() > 0 ? type.scale() : facts.scale(),
-                facts.timePrecision(),
+                type.kind() instanceof SecondsKind && type.width() > 0
+                        ? (Object) (long) type.modifier()
+                        : facts.timePrecision(),
                 hasCollation ? database(catalog) : Null.NULL,
                 hasCollation ? CatalogTables.CATALOG_SCHEMA : Null.NULL,
                 hasCollation ? "C" : Null.NULL,

@@ -130,6 +130,14 @@ public final class Planner {
         if (rel instanceof Rel.Table table) {
             return scan(table.table(), conditions, required);
         }
+        List<Scalar> once = conditions.stream()
+                .filter(c -> Scalars.any(c, Scalars::isVolatile))
+                .toList();
+        if (!once.isEmpty()) {
+            // Further down they would be computed for other rows, or more than once.
+            return filtered(
+                    plan(rel, conditions.stream().filter(c -> !once.contains(c)).toList()), once);
+        }
         if (rel instanceof Rel.Join join) {
             PlanNode planned = new JoinPlanner(
                             this::plan, this::counted, rules.contains(RewriteRule.HASH_JOIN))
@@ -167,8 +175,7 @@ public final class Planner {
     private static boolean canMoveBelow(Rel.Project project, List<Scalar> conditions) {
         return conditions.isEmpty()
                 || project.columns().stream()
-                        .noneMatch(column ->
-                                Scalars.any(column, node -> node instanceof Scalar.RowId));
+                        .noneMatch(column -> Scalars.any(column, Scalars::isVolatile));
     }
 
     private static boolean tellsEqualsApart(Rel.SetOperation operation, Scalar condition) {

@@ -255,8 +255,8 @@ public final class Rels {
 
     /** Whether the same query gives other rows each time it runs. */
     public static boolean isVolatile(Rel rel) {
-        boolean isOwn = scalars(rel).stream()
-                .anyMatch(scalar -> Scalars.any(scalar, node -> node instanceof Scalar.RowId));
+        boolean isOwn =
+                scalars(rel).stream().anyMatch(scalar -> Scalars.any(scalar, Scalars::isVolatile));
         return isOwn || inputs(rel).stream().anyMatch(Rels::isVolatile);
     }
 

@@ -36,6 +36,7 @@ public final class Builtins {
         system();
         numbers();
         bytes();
+        VolatileFunctions.all().forEach(Builtins::add);
     }
 
     private Builtins() {}
@@ -52,9 +53,12 @@ public final class Builtins {
     }
 
     private static void add(String name, SqlType result, List<Kind> kinds, Function.Body body) {
-        Function function = Function.strict(name, kinds, result, body);
-        BY_NAME.computeIfAbsent(name, n -> new ArrayList<>())
-                .add(new Overload(kinds, false, function));
+        add(Function.strict(name, kinds, result, body));
+    }
+
+    private static void add(Function function) {
+        BY_NAME.computeIfAbsent(function.name(), name -> new ArrayList<>())
+                .add(new Overload(function.kinds(), false, function));
     }
 
     /** What is the same for every virtual cluster. */

@@ -144,7 +144,11 @@ public interface Evaluator {
                     : Null.NULL;
         }
         if (isLocal(from, to.kind())) {
-            return local(operand, from, to.kind());
+            Evaluator moved = local(operand, from, to.kind());
+            return (row, context) -> {
+                Object value = moved.evaluate(row, context);
+                return value == Null.NULL ? value : to.kind().fit(value, to, isAssignment);
+            };
         }
         UnaryOperator<Object> conversion = Types.conversion(from, to.kind())
                 .orElseThrow(() -> new InvariantViolation("no cast from " + from + " to " + to))

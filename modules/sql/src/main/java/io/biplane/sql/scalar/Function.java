@@ -31,6 +31,13 @@ public final class Function {
         }
     }
 
+    /**
+     * A body that gives another result each time, or has an effect. Its calls are not folded, not
+     * repeated by a rewrite, and not sent to other instances.
+     */
+    @FunctionalInterface
+    public interface Volatile extends OfSession {}
+
     /** How a call is printed. */
     public enum Style {
         PREFIX,

@@ -1,5 +1,6 @@
 package io.biplane.sql.scalar;
 
+import io.biplane.sql.scalar.Function.Volatile;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
@@ -123,12 +124,18 @@ public final class Scalars {
         return size;
     }
 
+    /** Whether this node, apart from its children, gives another value each time. */
+    public static boolean isVolatile(Scalar node) {
+        return node instanceof Scalar.RowId
+                || node instanceof Scalar.Call call && call.function().body() instanceof Volatile;
+    }
+
     /** Whether the value is the same for all rows of a statement. */
     public static boolean isRowIndependent(Scalar scalar) {
         return !any(
                 scalar,
                 node -> node instanceof Scalar.Column
-                        || node instanceof Scalar.RowId
+                        || isVolatile(node)
                         || node instanceof Scalar.AggregateResult);
     }
 

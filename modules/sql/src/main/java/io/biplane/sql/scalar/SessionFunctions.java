@@ -171,6 +171,9 @@ public final class SessionFunctions {
 
     /** What a call of {@code function} asks for. */
     public static SessionNeed need(Function function) {
+        if (function.body() instanceof Function.Volatile) {
+            return SessionNeed.SESSION;
+        }
         return function.body() instanceof Function.SessionCall
                 ? NEEDS.get(function.name())
                 : SessionNeed.NONE;

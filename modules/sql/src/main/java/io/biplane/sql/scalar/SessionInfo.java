@@ -1,5 +1,6 @@
 package io.biplane.sql.scalar;
 
+import io.biplane.base.random.SimRandom;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -36,11 +37,50 @@ public interface SessionInfo {
             throw outside(table.name());
         }
 
+        @Override
+        public SimRandom random() {
+            throw outside("a random value");
+        }
+
+        @Override
+        public void sleep(long nanos) {
+            throw outside("pg_sleep");
+        }
+
         private static SqlException outside(String what) {
             return new SqlException(
                     SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, what + " needs a session");
         }
     }
+
+    /** For work away from any session that computes column defaults, such as a backfill. */
+    record Drawing(SimRandom random) implements SessionInfo {
+        @Override
+        public TextStyle style() {
+            return NONE.style();
+        }
+
+        @Override
+        public Object call(String function, Object[] arguments) {
+            return NONE.call(function, arguments);
+        }
+
+        @Override
+        public List<Object[]> rows(TableDescriptor table) {
+            return NONE.rows(table);
+        }
+
+        @Override
+        public void sleep(long nanos) {
+            NONE.sleep(nanos);
+        }
+    }
+
+    /** The stream that {@code random()} and {@code gen_random_uuid()} draw from. */
+    SimRandom random();
+
+    /** Makes the statement wait so much longer once it has computed its rows. */
+    void sleep(long nanos);
 
     /** How the session reads and writes text. */
     TextStyle style();

@@ -190,12 +190,16 @@ final class QueryRunner {
             KvTransaction kv,
             boolean isImplicit) {
         try {
-            return informed(
+            Promise<PlanExecutor.Outcome> done = informed(
                     compiled,
                     ownCatalog,
                     run.work(),
                     () -> execute(
                             compiled.plan().action(), context(run, compiled, kv, isImplicit)));
+            return compiled.need() == SessionNeed.NONE
+                    ? done
+                    : done.flatMap(
+                            outcome -> bounds.sleep(view.sleepNanos()).map(woken -> outcome));
         } catch (SqlException failure) {
             return Promise.failed(failure.error());
         }

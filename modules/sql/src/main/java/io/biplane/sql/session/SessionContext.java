@@ -1,6 +1,7 @@
 package io.biplane.sql.session;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.random.SimRandom;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
@@ -31,6 +32,9 @@ import java.util.TreeMap;
  * that a statement has asked for; absent before the first.
  */
 final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
+    /** Longer than any run, and short enough to be added to a time. */
+    private static final long SLEEP_NANOS_MAX = Long.MAX_VALUE / 8;
+
     private final TenantSql server;
     private final SessionVariables variables;
     private final SettingStatements settings;
@@ -38,6 +42,9 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     private final long backendId;
     private Optional<SystemCatalog> catalog = Optional.empty();
     private long statementStartMicros;
+
+    /** What the running plan has asked for by {@code pg_sleep}. */
+    private long sleepNanos;
 
     /** The transaction in which the present statement runs a plan. */
     private Optional<KvTransaction> running = Optional.empty();
@@ -78,6 +85,21 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     /** The statement runs a plan in this transaction. */
     void runsIn(KvTransaction transaction) {
         running = Optional.of(transaction);
+        sleepNanos = 0;
+    }
+
+    @Override
+    public SimRandom random() {
+        return server.environment().random();
+    }
+
+    @Override
+    public void sleep(long nanos) {
+        sleepNanos = Math.min(SLEEP_NANOS_MAX, sleepNanos + Math.min(SLEEP_NANOS_MAX, nanos));
+    }
+
+    long sleepNanos() {
+        return sleepNanos;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.biplane.sql.session;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Timestamp;
+import io.biplane.base.random.SimRandom;
 import io.biplane.sql.pgcatalog.SqlRole;
 import io.biplane.sql.scalar.Function;
 
@@ -23,6 +24,9 @@ public interface SessionEnvironment {
      * {@code unique_rowid()}. Source of the usual form: CockroachDB composes (time, node id).
      */
     long uniqueRowId();
+
+    /** The server's stream for {@code random()} and {@code gen_random_uuid()}. */
+    SimRandom random();
 
     /** How far {@code follower_read_timestamp()} trails a statement's start; 0 without replicas. */
     default long followerReadLagMicros() {

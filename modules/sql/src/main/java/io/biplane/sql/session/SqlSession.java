@@ -449,6 +449,10 @@ public final class SqlSession {
         if (statement instanceof Statement.PoolReset reset) {
             return Promise.ready(StatementResult.done(reset.tag(), work));
         }
+        if (statement instanceof Statement.Maintenance maintenance) {
+            notices.add(Notice.needless(maintenance.name()));
+            return Promise.ready(StatementResult.done(maintenance.name(), work));
+        }
         if (statement instanceof Statement.Discard discard) {
             return Promise.ready(discard(discard, work));
         }

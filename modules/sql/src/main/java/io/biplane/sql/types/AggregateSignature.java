@@ -45,9 +45,10 @@ public record AggregateSignature(
     }
 
     /** Sum or average of floats. */
-    static AggregateSignature floatSum(boolean isAverage) {
+    static AggregateSignature floatSum(Kind operand, boolean isAverage) {
+        Kind result = isAverage ? Kind.FLOAT8 : operand;
         return new AggregateSignature(
-                isAverage ? "avg" : "sum", Kind.FLOAT8, Kind.FLOAT8, () -> new FloatSum(isAverage));
+                isAverage ? "avg" : "sum", operand, result, () -> new FloatSum(result, isAverage));
     }
 
     /** Two are equal if they do the same: same name, same kind. */
@@ -169,10 +170,12 @@ public record AggregateSignature(
      */
     private static final class FloatSum implements Accumulator {
         private final boolean isAverage;
+        private final SqlType result;
         private double sum;
         private long count;
 
-        FloatSum(boolean isAverage) {
+        FloatSum(Kind result, boolean isAverage) {
+            this.result = SqlType.of(result);
             this.isAverage = isAverage;
         }
 
@@ -187,7 +190,7 @@ public record AggregateSignature(
             if (count == 0) {
                 return Null.NULL;
             }
-            return isAverage ? (Object) (sum / count) : (Object) sum;
+            return result.kind().fit(isAverage ? sum / count : sum, result, true);
         }
 
         @Override

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /** Values compared, hashed and printed, NULL included where that has a meaning. */
 public final class Datums {
@@ -95,14 +96,21 @@ public final class Datums {
      * another (JDK-4511638), or lie half way to the next number, which PostgreSQL does not take.
      */
     public static BigDecimal digits(double number) {
+        return digits(number, Math.ulp(number), BigDecimal::doubleValue);
+    }
+
+    /**
+     * The same for a type whose next number is {@code ulp} away, and that {@code read} rounds to.
+     */
+    static BigDecimal digits(double number, double ulp, ToDoubleFunction<BigDecimal> read) {
         BigDecimal exact = new BigDecimal(number);
-        BigDecimal half = new BigDecimal(Math.ulp(number)).divide(BigDecimal.valueOf(2));
+        BigDecimal half = new BigDecimal(ulp).divide(BigDecimal.valueOf(2));
         for (int digits = 1; ; digits++) {
             // Below a power of two numbers lie closer, so the nearest digits may be another's.
             for (RoundingMode mode : List.of(RoundingMode.HALF_EVEN, RoundingMode.UP)) {
                 BigDecimal rounded = exact.round(new MathContext(digits, mode));
                 if (exact.subtract(rounded).abs().compareTo(half) < 0
-                        && rounded.doubleValue() == number) {
+                        && read.applyAsDouble(rounded) == number) {
                     return rounded.stripTrailingZeros();
                 }
             }

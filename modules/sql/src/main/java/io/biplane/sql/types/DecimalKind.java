@@ -159,7 +159,7 @@ final class DecimalKind extends Kind {
 
     /** Digits in all, and behind the point. */
     @Override
-    int modifier(int width, int scale) {
+    public int modifier(int width, int scale) {
         return width << Short.SIZE | scale;
     }
 

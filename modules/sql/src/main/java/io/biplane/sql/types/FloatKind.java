@@ -11,6 +11,7 @@ import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** FLOAT8. NaN is lowest and equals itself. Source: CockroachDB "FLOAT" page. */
 final class FloatKind extends Kind {
@@ -65,7 +66,7 @@ final class FloatKind extends Kind {
         return text(Datums.digits(number), PLAIN_EXPONENT_MAX);
     }
 
-    private static String text(BigDecimal shortest, int plainExponentMax) {
+    static String text(BigDecimal shortest, int plainExponentMax) {
         int exponent = shortest.precision() - shortest.scale() - 1;
         if (exponent >= PLAIN_EXPONENT_MIN && exponent <= plainExponentMax) {
             return shortest.toPlainString();
@@ -91,18 +92,22 @@ final class FloatKind extends Kind {
         return false;
     }
 
-    /** With {@code extra_float_digits} of 0 or less so many digits more than 15. */
     @Override
     public String format(Object value, TextStyle style) {
+        return rounded((Double) value, PLAIN_EXPONENT_MAX + 1, style)
+                .orElseGet(() -> format(value));
+    }
+
+    /** With {@code extra_float_digits} of 0 or less, so many digits more than {@code usual}. */
+    static Optional<String> rounded(double number, int usual, TextStyle style) {
         int extra = style.settings().extraFloatDigits();
-        double number = (Double) value;
-        if (extra > 0 || number == 0 || Double.isNaN(number) || Double.isInfinite(number)) {
-            return format(value);
+        if (extra > 0 || number == 0 || !Double.isFinite(number)) {
+            return Optional.empty();
         }
-        MathContext digits = new MathContext(Math.max(1, 15 + extra), RoundingMode.HALF_EVEN);
-        return text(
+        MathContext digits = new MathContext(Math.max(1, usual + extra), RoundingMode.HALF_EVEN);
+        return Optional.of(text(
                 new BigDecimal(number).round(digits).stripTrailingZeros(),
-                digits.getPrecision() - 1);
+                digits.getPrecision() - 1));
     }
 
     @Override
@@ -168,7 +173,7 @@ final class FloatKind extends Kind {
     }
 
     /** Rounds half to even. */
-    private static Object toLong(Object value) {
+    static Object toLong(Object value) {
         double rounded = Math.rint((Double) value);
         if (!(rounded >= -0x1p63 && rounded < 0x1p63)) {
             throw DataErrors.outOfRange("integer");
@@ -215,7 +220,8 @@ final class FloatKind extends Kind {
 
     @Override
     public List<AggregateSignature> aggregates() {
-        return List.of(AggregateSignature.floatSum(false), AggregateSignature.floatSum(true));
+        return List.of(
+                AggregateSignature.floatSum(this, false), AggregateSignature.floatSum(this, true));
     }
 
     /** Keys lose the sign of zero. */

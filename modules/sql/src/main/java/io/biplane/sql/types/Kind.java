@@ -43,6 +43,8 @@ public abstract class Kind {
             List.of("smallint"));
     /** {@code Double}. */
     public static final Kind FLOAT8 = new FloatKind();
+    /** {@code Double} that equals a {@code float}. */
+    public static final Kind FLOAT4 = new RealKind();
     /** {@code BigDecimal}. */
     public static final Kind DECIMAL = new DecimalKind();
     /** {@code String}. */
@@ -278,10 +280,10 @@ public abstract class Kind {
     // ---- width ----
 
     /** Added to a width, so that no width is -1. Source: PostgreSQL's {@code VARHDRSZ}. */
-    static final int MODIFIER_OFFSET = 4;
+    protected static final int MODIFIER_OFFSET = 4;
 
     /** Width and scale in one number. */
-    int modifier(int width, int scale) {
+    public int modifier(int width, int scale) {
         return width;
     }
 

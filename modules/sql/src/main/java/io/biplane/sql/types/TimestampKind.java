@@ -6,19 +6,15 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 
 /** TIMESTAMP and TIMESTAMPTZ: microseconds since 2000-01-01. The only zone shown is UTC. */
-final class TimestampKind extends Kind.OfLong {
-    /** Digits of a second that are kept; no other precision can be asked for. */
-    private static final int PRECISION = 6;
-
+final class TimestampKind extends SecondsKind {
     private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final String standardName;
 
     TimestampKind(Entry entry, String standardName) {
-        super(entry, Long.BYTES);
+        super(entry);
         this.standardName = standardName;
     }
 
@@ -67,13 +63,6 @@ final class TimestampKind extends Kind.OfLong {
     @Override
     public String format(Object value, TextStyle style) {
         return TimestampText.format((Long) value, isZoned(), style.settings());
-    }
-
-    @Override
-    public Optional<SqlType> withModifiers(List<Integer> modifiers) {
-        return modifiers.equals(List.of(PRECISION))
-                ? Optional.of(SqlType.of(this))
-                : Optional.empty();
     }
 
     /** The number stays, because the session's zone is UTC; but it prints otherwise. */

@@ -31,6 +31,11 @@ public final class TimestampText {
 
     private TimestampText() {}
 
+    /** Whether {@code micros} stands for {@code infinity} or {@code -infinity}, as on the wire. */
+    public static boolean isInfinite(long micros) {
+        return micros == Long.MAX_VALUE || micros == Long.MIN_VALUE;
+    }
+
     /** Microseconds since 2000-01-01; a zone in the text is honoured only if {@code isZoned}. */
     public static long parse(String text, boolean isZoned) {
         return parse(text, isZoned ? Optional.of(ZoneOffset.UTC) : Optional.empty());

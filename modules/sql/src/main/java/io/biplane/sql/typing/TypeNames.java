@@ -15,11 +15,9 @@ public final class TypeNames {
     private static final List<String> KNOWN_BUT_UNSUPPORTED = List.of(
             "bit",
             "box2d",
-            "float4",
             "geography",
             "geometry",
             "inet",
-            "real",
             "serial",
             "serial2",
             "serial4",
@@ -27,10 +25,18 @@ public final class TypeNames {
             "timetz",
             "varbit");
 
+    /** Bits of the mantissas, by which FLOAT(p) chooses. Source: PostgreSQL 15 manual §8.1.3. */
+    private static final int FLOAT4_BITS = 24;
+
+    private static final int FLOAT8_BITS = 53;
+
     private TypeNames() {}
 
     /** The type {@code name} stands for; fails with 42704, 0A000 or 42601. */
     public static SqlType resolve(TypeName name) {
+        if (name.name().equals("float") && name.arguments().size() == 1) {
+            return resolve(new TypeName(floatOf(name), List.of(), name.isArray(), name.position()));
+        }
         Kind kind = Types.named(name.name())
                 .filter(known -> known != Kind.UNKNOWN)
                 .orElseThrow(() -> unknown(name));
@@ -52,5 +58,16 @@ public final class TypeNames {
                         SqlState.UNDEFINED_OBJECT,
                         "type \"" + name.name() + "\" does not exist",
                         name.position());
+    }
+
+    private static String floatOf(TypeName name) {
+        int bits = name.arguments().get(0);
+        if (bits < 1 || bits > FLOAT8_BITS) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "precision for type float must be between 1 and " + FLOAT8_BITS + " bits",
+                    name.position());
+        }
+        return bits <= FLOAT4_BITS ? "float4" : "float8";
     }
 }

@@ -132,7 +132,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         this.sleeps = Timers.of(timers, SessionProtocol.Wake::new);
         ControlContext control =
                 ControlContext.of(client.user(), kv, coordinator, setup.server(), sleeps);
-        this.turns = new SessionTurns(services(), setup.costs(), context.getSelf());
+        this.turns = new SessionTurns(services(), setup.costs(), context.getSelf(), sleeps);
         NodeControlPlane plane =
                 new NodeControlPlane(control, () -> client.userCheck().apply(kv), setup.recovery());
         this.session =

@@ -5,8 +5,10 @@ import akka.actor.typed.ActorRef;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TimeSlice;
+import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.cost.SqlCostModel;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -18,6 +20,7 @@ final class SessionTurns implements TimeSlice.Yielding {
     private final HostServices services;
     private final SqlCostModel costs;
     private final ActorRef<SessionProtocol.Command> session;
+    private final Timers timers;
     /**
      * Number of the turn that is awaited; a message with another is of a statement that is over.
      */
@@ -26,7 +29,11 @@ final class SessionTurns implements TimeSlice.Yielding {
     private Optional<Promise<Long>> waiting = Optional.empty();
 
     SessionTurns(
-            HostServices services, SqlCostModel costs, ActorRef<SessionProtocol.Command> session) {
+            HostServices services,
+            SqlCostModel costs,
+            ActorRef<SessionProtocol.Command> session,
+            Timers timers) {
+        this.timers = timers;
         this.services = services;
         this.costs = costs;
         this.session = session;
@@ -39,6 +46,11 @@ final class SessionTurns implements TimeSlice.Yielding {
         waiting = Optional.of(turn);
         session.tell(new SessionProtocol.Turn(++lastNumber));
         return turn;
+    }
+
+    @Override
+    public Promise<Boolean> sleep(long nanos) {
+        return timers.sleep(Duration.ofNanos(nanos));
     }
 
     /** The message is there; one for a statement that was cancelled meanwhile is nobody's. */

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Timestamp;
+import io.biplane.base.random.SimRandom;
 import io.biplane.kv.route.FollowerReads;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
@@ -96,5 +97,11 @@ final class NodeEnvironment implements SessionEnvironment {
     @Override
     public long uniqueRowId() {
         return rowIds.next();
+    }
+
+    /** One stream a host: its virtual clusters share it, and a restart continues it. */
+    @Override
+    public SimRandom random() {
+        return setup.services().random("sql.random");
     }
 }

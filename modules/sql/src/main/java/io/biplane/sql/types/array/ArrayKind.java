@@ -169,6 +169,11 @@ public final class ArrayKind extends ElementsKind {
         return kind.describe(width, scale) + "[]";
     }
 
+    @Override
+    public int modifier(int width, int scale) {
+        return kind.modifier(width, scale);
+    }
+
     /** The width is that of the elements. */
     @Override
     public Optional<SqlType> withModifiers(List<Integer> modifiers) {

@@ -42,6 +42,7 @@ public final class Types {
             Kind.INT4,
             Kind.INT2,
             Kind.FLOAT8,
+            Kind.FLOAT4,
             Kind.DECIMAL,
             Kind.STRING,
             Kind.VARCHAR,
@@ -77,8 +78,6 @@ public final class Types {
 
     /** Not among all. */
     private static final List<Sent> SENT = List.of(
-            new Sent(new RealKind(), Kind.FLOAT8.oid()),
-            new Sent(new ArrayKind(new RealKind()), Kind.FLOAT8.arrayOid()),
             new Sent(JsonKind.JSON, JsonbKind.JSONB.oid()),
             new Sent(new ArrayKind(JsonKind.JSON), JsonbKind.JSONB.arrayOid()));
 
@@ -143,7 +142,7 @@ public final class Types {
                 : Optional.empty();
     }
 
-    /** The same of what clients declare parameters with: FLOAT4, JSON and their arrays, too. */
+    /** The same of what clients declare parameters with: JSON and its arrays, too. */
     public static Optional<Kind> declaredWith(int oid) {
         return withOid(oid)
                 .or(() -> SENT.stream()
@@ -230,7 +229,12 @@ public final class Types {
      * them.
      */
     public static Optional<OperatorSignature> infix(String symbol, Kind left, Kind right) {
-        return search(symbol).infix(left.general(), right.general());
+        OperatorSearch search = search(symbol);
+        boolean areReal = (left == Kind.FLOAT4 || right == Kind.FLOAT4)
+                && common(left, right).equals(Optional.of(Kind.FLOAT4));
+        return areReal
+                ? search.infix(Kind.FLOAT4, Kind.FLOAT4)
+                : search.infix(left.general(), right.general());
     }
 
     /** The kind of arrays of {@code element}; empty if there are none. */
@@ -240,7 +244,7 @@ public final class Types {
 
     /** The operator that {@code symbol} means before {@code operand}. */
     public static Optional<OperatorSignature> prefix(String symbol, Kind operand) {
-        return search(symbol).prefix(operand.general());
+        return search(symbol).prefix(operand == Kind.FLOAT4 ? operand : operand.general());
     }
 
     private static OperatorSearch search(String symbol) {

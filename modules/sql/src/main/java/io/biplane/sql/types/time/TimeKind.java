@@ -9,27 +9,24 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
-import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.SecondsKind;
 
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** TIME: microseconds since midnight, 24:00 included. */
-public final class TimeKind extends Kind.OfLong {
+public final class TimeKind extends SecondsKind {
     public static final TimeKind TIME = new TimeKind();
 
     /** A zone behind the time is allowed and left out. */
     private static final Pattern FORM = Pattern.compile(
             "(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{1,9}))?)?(?: ?(?:Z|[+-]\\d{1,2}(?::?\\d{2}){0,2}))?");
 
-    private static final int PRECISION = 6;
-
     private TimeKind() {
-        super(new Entry("time", 1083, 1183, Category.DATETIME), Long.BYTES);
+        super(new Entry("time", 1083, 1183, Category.DATETIME));
     }
 
     @Override
@@ -74,14 +71,6 @@ public final class TimeKind extends Kind.OfLong {
             throw new SqlException(SqlState.DATETIME_OVERFLOW, "time out of range");
         }
         return micros;
-    }
-
-    /** All six digits of a second are kept; no other precision can be asked for. */
-    @Override
-    public Optional<SqlType> withModifiers(List<Integer> modifiers) {
-        return modifiers.equals(List.of(PRECISION))
-                ? Optional.of(SqlType.of(this))
-                : Optional.empty();
     }
 
     private static Object ofDay(Object micros) {

@@ -1,0 +1,74 @@
+package io.biplane.sql.parse;
+
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.Unsupported;
+
+import org.antlr.v4.runtime.Token;
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Features that the grammar leaves out. A statement that could not be parsed is searched for their
+ * words, so that its error names the feature instead of a token.
+ */
+@NullMarked
+final class UnsupportedFeatures {
+    private static final String DEFINES = "^(?:create(?: or replace)?|alter|drop) ";
+    private static final String IN_DDL = "^(?:create|alter) .*?";
+
+    /** @param words over the statement's words, each followed by a blank; group 1 is pointed at */
+    private record Feature(Unsupported refusal, Pattern words) {
+        Feature(Unsupported refusal, String words) {
+            this(refusal, Pattern.compile(words));
+        }
+    }
+
+    private static final List<Feature> FEATURES = List.of(
+            new Feature(Unsupported.TRIGGER, DEFINES + "(?:constraint |event )?(trigger) "),
+            new Feature(Unsupported.TRIGGER, IN_DDL + " (?:enable|disable) (?:\\w+ )?(trigger) "),
+            new Feature(Unsupported.ROUTINE, DEFINES + "(function|procedure|routine|aggregate) "),
+            new Feature(Unsupported.ROUTINE, "^(call|do) "),
+            new Feature(Unsupported.TEMPORARY, DEFINES + "(?:global |local )?(temp|temporary) "),
+            new Feature(Unsupported.TEMPORARY, "^select .*? into (temp|temporary) "),
+            new Feature(Unsupported.PARTITION, IN_DDL + "(?<!\\() (partition) (?:all by|by|of) "),
+            new Feature(Unsupported.PARTITION, IN_DDL + " (?:attach|detach) (partition) "),
+            new Feature(Unsupported.PARTITION, "^(?:alter|show) (partitions?) "),
+            new Feature(Unsupported.GROUPING_SETS, " (grouping) sets \\( "),
+            new Feature(Unsupported.GROUPING_SETS, " (?:by|,) (rollup|cube) \\( "),
+            new Feature(Unsupported.GROUPING_SETS, " group by (\\() \\) "),
+            new Feature(Unsupported.WITHIN_GROUP, "\\) (within) group \\( "),
+            new Feature(Unsupported.MULTI_REGION, IN_DDL + " (locality) (?:global|regional) "),
+            new Feature(
+                    Unsupported.MULTI_REGION,
+                    "^(?:create|alter) database \\S+.*? (regions?|survive|placement) "),
+            new Feature(Unsupported.MULTI_REGION, "^show (?:super )?(regions|survival) "));
+
+    private UnsupportedFeatures() {}
+
+    /** The refusal of the feature that {@code tokens} use; {@code failure} if they use none. */
+    static SqlException explain(List<Token> tokens, SqlException failure) {
+        StringBuilder words = new StringBuilder();
+        for (Token token : tokens) {
+            String text = token.getText();
+            boolean isPlain = text.chars().allMatch(c -> c > ' ' && c != '"' && c != '\'');
+            words.append(isPlain ? text.toLowerCase(Locale.ROOT) : "_").append(' ');
+        }
+        for (Feature feature : FEATURES) {
+            Matcher found = feature.words().matcher(words);
+            if (found.find()) {
+                long index = words.chars()
+                        .limit(found.start(1))
+                        .filter(c -> c == ' ')
+                        .count();
+                return feature.refusal()
+                        .at(tokens.get((int) index).getStartIndex() + 1)
+                        .toException();
+            }
+        }
+        return failure;
+    }
+}
