@@ -1,8 +1,10 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: every kind of fault while ranges split
 description: >-
-  The faults of faults/standard, while every table is split at random keys. Splits and commits over ranges meet kills, power losses, partitions,
+  The faults of faults/standard, while every table is split at random keys and by size. Splits and commits over ranges meet kills, power losses, partitions,
   clock jumps and lease moves. No answer may be wrong, no acknowledged write may be lost, and every new range must serve again.
+
+timings: { min_range_max_bytes: 3KiB }
 
 clusters:
   east:
@@ -10,6 +12,8 @@ clusters:
     storage: heap
     virtual_clusters:
       main: { ranges: 2 }
+    zone_configs:
+      main: { range_max_bytes: 3KiB }
 
 load:
   kv: { virtual_cluster: main, workload: kv, clients: 4, rate: 15/s, read_percent: 50, keys: 60, timeout: 20s }

@@ -192,7 +192,8 @@ public final class Cpu {
         return queueTimes.queuedNanos();
     }
 
-    private long scaled(long nanos) {
+    /** How long so much nominal work takes at the present speed. */
+    public long scaled(long nanos) {
         double factor = slowFactor();
         return factor == 1 ? nanos : (long) (nanos * factor);
     }

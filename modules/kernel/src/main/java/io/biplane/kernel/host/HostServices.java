@@ -35,6 +35,11 @@ public interface HostServices {
     void charge(long cpuNanos);
 
     /**
+     * The CPU time in nanoseconds that so much nominal work takes at this machine's present speed.
+     */
+    long cpuTimeNanos(long workNanos);
+
+    /**
      * The named random stream of this host, such as {@code raft.range-7}. The same name gives the
      * same stream.
      */

@@ -214,6 +214,11 @@ final class SimProcess extends Peer implements HostServices {
     }
 
     @Override
+    public long cpuTimeNanos(long workNanos) {
+        return cpu.scaled(workNanos);
+    }
+
+    @Override
     public SimRandom random(String stream) {
         return simulation.random(stream + "." + hostName());
     }

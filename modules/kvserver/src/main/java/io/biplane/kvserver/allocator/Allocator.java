@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /** Chooses the next change of one range's replicas. */
@@ -243,6 +244,24 @@ public final class Allocator {
                         .thenComparing(
                                 swap -> rank.applyAsLong(swap.from().node()),
                                 Comparator.reverseOrder()))
+                .map(Swap::change);
+    }
+
+    /**
+     * Moves a follower's replica to the least loaded node that could take the lease afterwards.
+     *
+     * @param holder the leaseholder, whose replica stays
+     */
+    public Optional<ReplicaChange> towardsLessLoad(NodeId holder, ToDoubleFunction<NodeId> load) {
+        int bestRank = leaseRank(members);
+        return optionalSwaps().stream()
+                .filter(swap -> !swap.from().node().equals(holder)
+                        && leaseRank(List.of(swap.to())) <= bestRank)
+                .min(Comparator.<Swap>comparingDouble(
+                                swap -> load.applyAsDouble(swap.to().node()))
+                        .thenComparing(Swap::fit)
+                        .thenComparingDouble(
+                                swap -> -load.applyAsDouble(swap.from().node())))
                 .map(Swap::change);
     }
 

@@ -45,6 +45,10 @@ public final class GossipWire {
                         .timestamp(store.at())
                         .varint(store.leases())
                         .varint(store.replicas()));
+        // The loads are left out while all stores are quiet.
+        if (exchange.stores().stream().anyMatch(store -> store.load() != 0)) {
+            exchange.stores().forEach(store -> out.varint(store.load()));
+        }
     }
 
     private static Exchange readExchange(WireReader in) {
@@ -52,12 +56,21 @@ public final class GossipWire {
                 readSender(in),
                 readRecords(in),
                 readAll(in, 9, each -> new Seen(new NodeId(each.varint32()), each.i64())),
-                in.atEnd() ? List.of() : readAll(in, 3, GossipWire::readStore));
+                in.atEnd() ? List.of() : readStores(in));
+    }
+
+    private static List<StoreCapacity> readStores(WireReader in) {
+        List<StoreCapacity> stores = readAll(in, 3, GossipWire::readStore);
+        if (!in.atEnd()) {
+            stores.replaceAll(store -> new StoreCapacity(
+                    store.node(), store.at(), store.leases(), store.replicas(), in.varint32()));
+        }
+        return stores;
     }
 
     private static StoreCapacity readStore(WireReader in) {
         return new StoreCapacity(
-                new NodeId(in.varint32()), in.timestamp(), in.varint32(), in.varint32());
+                new NodeId(in.varint32()), in.timestamp(), in.varint32(), in.varint32(), 0);
     }
 
     private static void write(News news, WireWriter out) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  */
 public final class StoreCapacities {
     private final TreeMap<NodeId, StoreCapacity> latest = new TreeMap<>();
-    /** The same as a list; made anew with each change, of which there are few. */
+    /** The same as a list; rebuilt with each change. */
     private List<StoreCapacity> all = List.of();
 
     /** News of a store; older news than is known changes nothing. */
@@ -34,6 +34,12 @@ public final class StoreCapacities {
     public OptionalInt replicas(NodeId node) {
         StoreCapacity known = latest.get(node);
         return known == null ? OptionalInt.empty() : OptionalInt.of(known.replicas());
+    }
+
+    /** The load of a node's store; 0 before anything was heard. */
+    public int load(NodeId node) {
+        StoreCapacity known = latest.get(node);
+        return known == null ? 0 : known.load();
     }
 
     /** All that is known, in order of nodes. */

@@ -9,6 +9,8 @@ import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kvserver.closed.ReceivedUpdates;
 import io.biplane.kvserver.command.Outgoing;
+import io.biplane.kvserver.load.RangeLoads;
+import io.biplane.kvserver.load.RangeSizes;
 import io.biplane.kvserver.lock.SplitLocks;
 import io.biplane.kvserver.snapshot.SnapshotTransfers;
 import io.biplane.storage.engine.Engine;
@@ -25,6 +27,8 @@ import java.util.function.Predicate;
  * @param spans which replica owns which keys of the engine
  * @param splitLocks the locks of new ranges whose replicas have not started
  * @param closed what the side transport has delivered
+ * @param loads the load of the ranges that it serves
+ * @param sizes their sizes
  * @param views what replicas read without messages
  * @param settings what does not change
  * @param ports whom replicas talk to
@@ -36,6 +40,8 @@ public record ReplicaNode(
         StoreSpans spans,
         SplitLocks splitLocks,
         ReceivedUpdates closed,
+        RangeLoads loads,
+        RangeSizes sizes,
         NodeViews views,
         ReplicaSettings settings,
         Ports ports) {

@@ -17,6 +17,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.route.FollowerReads;
 import io.biplane.kv.route.KvClient;
@@ -391,11 +392,22 @@ final class Requests {
                 context.services().measured(new LeaseMeasurement.Served(context.range()));
             }
             closer.startIfWanted(execute.batch(), host);
+            recordUsage(state.descriptor(), batch, evaluation);
         }
         if (evaluation.effect().isPresent()) {
             closer.writes().track(ticket, evaluation.at());
         }
         pay(ticket, execute, evaluation);
+    }
+
+    private void recordUsage(RangeDescriptor range, BatchRequest batch, Evaluation evaluation) {
+        KvCostModel costs = context.costs();
+        long workNanos = costs.rpcNanos() + costs.evaluationNanos(batch, evaluation.reply());
+        if (evaluation.effect().isPresent()) {
+            workNanos += costs.appendNanos() + costs.applyNanos();
+            context.node().sizes().record(range.id(), evaluation.effect().get().sizeBytes());
+        }
+        context.node().loads().record(range, batch, workNanos);
     }
 
     /** Charges an evaluation's CPU and disk time, then carries it out. */

@@ -105,6 +105,13 @@ public record SpanConfigs(
         return longest;
     }
 
+    /** The least {@code range_max_bytes} of any span. */
+    public long rangeMaxBytesMin() {
+        return byStart.values().stream()
+                .mapToLong(SpanConfig::rangeMaxBytes)
+                .reduce(defaults.rangeMaxBytes(), Math::min);
+    }
+
     public boolean hasLeasePreferences() {
         return byStart.values().stream()
                 .anyMatch(config -> !config.leasePreferences().isEmpty());

@@ -10,6 +10,8 @@ import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 
+import java.util.function.Predicate;
+
 /**
  * Moves leases to the nodes that their zones prefer. It also hands one lease a second to a node
  * that holds fewer, so that a node that came back gets its share again. Source: CockroachDB's lease
@@ -22,14 +24,20 @@ final class LeaseQueue {
     private final StoreSetup setup;
     private final Replicas replicas;
     private final Allocation allocation;
+    private final Predicate<RangeDescriptor> isPlacedByLoad;
 
     /** Looked at last; the next one follows it in order of ids. */
     private RangeId last = new RangeId(1);
 
-    LeaseQueue(StoreSetup setup, Replicas replicas, Allocation allocation) {
+    LeaseQueue(
+            StoreSetup setup,
+            Replicas replicas,
+            Allocation allocation,
+            Predicate<RangeDescriptor> isPlacedByLoad) {
         this.setup = setup;
         this.replicas = replicas;
         this.allocation = allocation;
+        this.isPlacedByLoad = isPlacedByLoad;
     }
 
     /** Called once a second. */
@@ -60,7 +68,8 @@ final class LeaseQueue {
         LeaseAllocator allocator = new LeaseAllocator(pool, range, configs.of(range), setup.self());
         if (allocator.isHolderPreferred()
                 && isSettled(range, configs)
-                && !allocation.isPinned(range)) {
+                && !allocation.isPinned(range)
+                && !isPlacedByLoad.test(range)) {
             allocator
                     .rebalance(
                             setup.views().stores()::leases,
@@ -70,7 +79,7 @@ final class LeaseQueue {
     }
 
     /** A transfer would abort a change of replicas, or follow the zone of half the range. */
-    private static boolean isSettled(RangeDescriptor range, SpanConfigs configs) {
+    static boolean isSettled(RangeDescriptor range, SpanConfigs configs) {
         return !range.isChanging() && configs.firstBorder(range.span()).isEmpty();
     }
 

@@ -14,6 +14,8 @@ import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.kvserver.closed.ReceivedUpdates;
 import io.biplane.kvserver.command.RangeRecords;
+import io.biplane.kvserver.load.RangeLoads;
+import io.biplane.kvserver.load.RangeSizes;
 import io.biplane.kvserver.lock.SplitLocks;
 import io.biplane.kvserver.log.LogActor;
 import io.biplane.kvserver.log.LogEraser;
@@ -77,6 +79,8 @@ final class Replicas {
                 new StoreSpans(),
                 new SplitLocks(),
                 new ReceivedUpdates(),
+                new RangeLoads(setup.services(), setup.views().settings()),
+                new RangeSizes(setup.engine()),
                 setup.views(),
                 setup.settings(),
                 new ReplicaNode.Ports(
@@ -92,6 +96,14 @@ final class Replicas {
 
     ReceivedUpdates closedTimestamps() {
         return node.closed();
+    }
+
+    RangeLoads loads() {
+        return node.loads();
+    }
+
+    RangeSizes sizes() {
+        return node.sizes();
     }
 
     Map<RangeId, Hosted> byRange() {
@@ -290,6 +302,9 @@ final class Replicas {
         hosted.computeIfPresent(status.range(), (range, known) -> {
             leases += (status.holdsLease() ? 1 : 0) - (known.holdsLease() ? 1 : 0);
             Hosted next = known.with(status);
+            if (!status.holdsLease()) {
+                node.sizes().forget(range);
+            }
             servedVersion += next.served().equals(known.served()) ? 0 : 1;
             if (known.descriptor().isEmpty()) {
                 status.descriptor().ifPresent(this::noteIfPinned);
@@ -336,6 +351,7 @@ final class Replicas {
         Hosted left = hosted.remove(range);
         leases -= left.holdsLease() ? 1 : 0;
         pinned.remove(range);
+        node.sizes().forget(range);
         bury(range, left.goneBelow().orElseThrow());
     }
 

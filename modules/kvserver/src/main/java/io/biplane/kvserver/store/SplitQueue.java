@@ -27,8 +27,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Splits ranges where the span config changes. A child of the store, started when a range whose
- * lease is here first has such a border.
+ * Splits ranges where the span config changes, and where {@link AutomaticSplits} asks for it. A
+ * child of the store, started with the first such split.
  */
 @NullMarked
 final class SplitQueue extends AbstractBehavior<SplitQueue.Command> {
@@ -41,6 +41,10 @@ final class SplitQueue extends AbstractBehavior<SplitQueue.Command> {
 
     @TraceName("split-queue.split")
     private record Split(Key key) implements Command {}
+
+    /** A split by size or load. If it fails and is still wanted, it is offered again. */
+    @TraceName("split-queue.split-once")
+    private record SplitOnce(Key key) implements Command {}
 
     @TraceName("split-queue.answered")
     private record Answered(BatchAnswer answer) implements Command {}
@@ -68,10 +72,18 @@ final class SplitQueue extends AbstractBehavior<SplitQueue.Command> {
                 .spanConfigs()
                 .current()
                 .flatMap(configs -> configs.firstBorder(range.span()))
-                .ifPresent(key -> store.getChild(NAME)
-                        .map(ActorRef::<Command>unsafeUpcast)
-                        .orElseGet(() -> store.spawn(create(setup), NAME))
-                        .tell(new Split(key)));
+                .ifPresent(key -> of(store, setup).tell(new Split(key)));
+    }
+
+    /** Has a range split at a key that was chosen by size or load. */
+    static void offer(ActorContext<Store.Command> store, StoreSetup setup, Key key) {
+        of(store, setup).tell(new SplitOnce(key));
+    }
+
+    private static ActorRef<Command> of(ActorContext<Store.Command> store, StoreSetup setup) {
+        return store.getChild(NAME)
+                .map(ActorRef::<Command>unsafeUpcast)
+                .orElseGet(() -> store.spawn(create(setup), NAME));
     }
 
     private static Behavior<Command> create(StoreSetup setup) {
@@ -83,14 +95,18 @@ final class SplitQueue extends AbstractBehavior<SplitQueue.Command> {
     public Receive<Command> createReceive() {
         return ReceiveByClass.<Command>builder()
                 .onMessage(Split.class, this::onSplit)
+                .onMessage(SplitOnce.class, split -> send(split.key()))
                 .onMessage(Answered.class, this::onAnswered)
                 .build();
     }
 
     private Behavior<Command> onSplit(Split split) {
         Key key = split.key();
-        boolean isWanted = setup.views().spanConfigs().current().orElseThrow().isBorder(key);
-        if (isWanted && !sent.containsValue(key)) {
+        return setup.views().spanConfigs().current().orElseThrow().isBorder(key) ? send(key) : this;
+    }
+
+    private Behavior<Command> send(Key key) {
+        if (!sent.containsValue(key)) {
             sent.put(++lastRequestId, key);
             BatchRequest batch =
                     setup.systemBatch(List.of(new KvRequest.Split(key, Timestamp.ZERO)));

@@ -197,7 +197,12 @@ public final class Store extends AbstractBehavior<Store.Command> {
         this.peers = new PeerExpiry(setup, replicas);
         Allocation allocation = new Allocation(setup);
         this.replicateQueue = new ReplicateQueue(setup, replicas, allocation);
-        this.rebalancer = new StoreRebalancer(setup, replicas, allocation, replicateQueue);
+        this.rebalancer = new StoreRebalancer(
+                setup,
+                replicas,
+                allocation,
+                replicateQueue,
+                new AutomaticSplits(setup, replicas, key -> SplitQueue.offer(context, setup, key)));
         this.relocations = new Relocations(setup, replicas, allocation, replicateQueue);
         this.drain = new Drain(setup, replicas);
         this.splits = new Splits(context, setup, replicas, transport, addressing);

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The store's round of once a second: it publishes its counts, runs the lease queue, and moves a
- * replica if that improves diversity or evens out replica counts.
+ * The store's round of once a second: it publishes its counts and load, splits hot and oversized
+ * ranges, runs the lease queue, and moves a range if that evens out load, improves diversity or
+ * evens out replica counts.
  *
  * <p>Stores take turns at moving replicas, one second each. Gossiped counts are a second or two
  * old, so stores that all moved at once would overfill a new node and then have to empty it again.
@@ -39,6 +40,8 @@ final class StoreRebalancer implements StoreQueue {
     private final Allocation allocation;
     private final ReplicateQueue replicateQueue;
     private final LeaseQueue leaseQueue;
+    private final LoadRebalancer byLoad;
+    private final AutomaticSplits splits;
 
     /** {@code Long.MAX_VALUE} until the store has started its replicas. */
     private long dueNanos = Long.MAX_VALUE;
@@ -53,12 +56,15 @@ final class StoreRebalancer implements StoreQueue {
             StoreSetup setup,
             Replicas replicas,
             Allocation allocation,
-            ReplicateQueue replicateQueue) {
+            ReplicateQueue replicateQueue,
+            AutomaticSplits splits) {
         this.setup = setup;
         this.replicas = replicas;
         this.allocation = allocation;
         this.replicateQueue = replicateQueue;
-        this.leaseQueue = new LeaseQueue(setup, replicas, allocation);
+        this.splits = splits;
+        this.byLoad = new LoadRebalancer(setup, replicas, allocation, replicateQueue);
+        this.leaseQueue = new LeaseQueue(setup, replicas, allocation, byLoad::places);
     }
 
     /** Sets the first round of this process. */
@@ -74,13 +80,21 @@ final class StoreRebalancer implements StoreQueue {
     @Override
     public void run(long nowNanos) {
         dueNanos = nowNanos + INTERVAL_NANOS;
+        replicas.loads()
+                .endInterval(range -> replicas.find(range)
+                        .filter(Hosted::holdsLease)
+                        .flatMap(Hosted::descriptor));
         report();
         if (setup.views().liveness().current().isDraining(setup.self())) {
             return;
         }
         allocation.configs().ifPresent(configs -> {
             StorePool pool = allocation.pool();
+            splits.run(configs);
             leaseQueue.run(configs, pool);
+            if (isTurn(pool) && replicateQueue.isIdle()) {
+                byLoad.run(configs, pool, nowNanos);
+            }
             if (isTurn(pool) && replicateQueue.isIdle()) {
                 double threshold = setup.views().settings().value(THRESHOLD);
                 rebalance(new Inputs(configs, pool, threshold, replicas.servedVersion()), nowNanos);
@@ -90,11 +104,13 @@ final class StoreRebalancer implements StoreQueue {
 
     private void report() {
         StoreCapacities stores = setup.views().stores();
+        int load = byLoad.publishedLoad();
         if (!stores.leases(setup.self()).equals(OptionalInt.of(replicas.leases()))
-                || !stores.replicas(setup.self()).equals(OptionalInt.of(replicas.unpinned()))) {
+                || !stores.replicas(setup.self()).equals(OptionalInt.of(replicas.unpinned()))
+                || stores.load(setup.self()) != load) {
             Timestamp now = setup.views().clock().peek();
-            stores.learn(
-                    new StoreCapacity(setup.self(), now, replicas.leases(), replicas.unpinned()));
+            stores.learn(new StoreCapacity(
+                    setup.self(), now, replicas.leases(), replicas.unpinned(), load));
         }
     }
 
@@ -126,7 +142,8 @@ final class StoreRebalancer implements StoreQueue {
             Optional<ReplicaChange> move = allocator.rebalance(inputs.threshold());
             if (move.isPresent()) {
                 balanced = Optional.empty();
-                if (replicateQueue.offer(range.id(), move.get(), nowNanos)) {
+                if (!byLoad.places(range)
+                        && replicateQueue.offer(range.id(), move.get(), nowNanos)) {
                     return;
                 }
             }

@@ -71,8 +71,10 @@ class GossipSimulationTest {
     void how_full_a_store_is_reaches_everybody_by_the_exchanges() {
         try (EdgeCluster cluster = new EdgeCluster(5, 20)) {
             cluster.runSeconds(5);
-            cluster.node(3).stores().learn(new StoreCapacity(NEWCOMER, Timestamp.of(2), 40, 120));
-            cluster.node(4).stores().learn(new StoreCapacity(NEWCOMER, Timestamp.of(1), 30, 90));
+            cluster.node(3)
+                    .stores()
+                    .learn(new StoreCapacity(NEWCOMER, Timestamp.of(2), 40, 120, 0));
+            cluster.node(4).stores().learn(new StoreCapacity(NEWCOMER, Timestamp.of(1), 30, 90, 0));
             cluster.runSeconds(8);
             for (int node = 1; node <= 20; node++) {
                 assertThat(cluster.node(node).stores().leases(NEWCOMER)).hasValue(40);

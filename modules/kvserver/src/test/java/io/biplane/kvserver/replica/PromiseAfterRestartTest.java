@@ -29,6 +29,8 @@ import io.biplane.kvserver.gossip.StoreCapacities;
 import io.biplane.kvserver.liveness.LivenessView;
 import io.biplane.kvserver.liveness.Promises;
 import io.biplane.kvserver.liveness.SupportView;
+import io.biplane.kvserver.load.RangeLoads;
+import io.biplane.kvserver.load.RangeSizes;
 import io.biplane.kvserver.lock.SplitLocks;
 import io.biplane.kvserver.log.LogContents;
 import io.biplane.kvserver.spanconfig.PlacementDefaults;
@@ -150,6 +152,8 @@ class PromiseAfterRestartTest {
                         new StoreSpans(),
                         new SplitLocks(),
                         new ReceivedUpdates(),
+                        new RangeLoads(services, views.settings()),
+                        new RangeSizes(engine),
                         views,
                         ReplicaSettings.of(
                                 config, KvCostModel.defaults(), PlacementDefaults.STANDARD),

@@ -273,7 +273,10 @@ final class NodeParts {
                         this::isLive),
                 questions,
                 RecoveryStatements::new,
-                new ZoneDefaults(boot.kv().settings().defaultSpanConfig(), boot.isVirtualized()),
+                new ZoneDefaults(
+                        boot.kv().settings().defaultSpanConfig(),
+                        boot.kv().settings().config().replication().rangeMaxBytesMin(),
+                        boot.isVirtualized()),
                 new TenantServerSetup.Limits(
                         boot.policy(),
                         (tenant, capability) -> TenantAuthorizer.refusal(

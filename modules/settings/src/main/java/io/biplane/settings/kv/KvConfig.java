@@ -203,22 +203,30 @@ public record KvConfig(
      *     sender's patience if that is more
      * @param gcTtlNanos versions of rows go that were overwritten longer ago, 4 h (CockroachDB's
      *     zone configurations, {@code gc.ttlseconds})
+     * @param rangeMaxBytesMin the least {@code range_max_bytes} of a zone, 64 MiB (CockroachDB
+     *     {@code COCKROACH_MIN_RANGE_MAX_BYTES})
      */
     public record ReplicationSettings(
             long queueIntervalNanos,
             long logTruncationBytes,
             long commitRecordNanos,
-            long gcTtlNanos) {
+            long gcTtlNanos,
+            long rangeMaxBytesMin) {
         public ReplicationSettings {
             Nanos.positive(queueIntervalNanos, "replicate queue interval");
             Nanos.positive(logTruncationBytes, "log truncation size");
             Nanos.positive(commitRecordNanos, "life of commit records");
             Nanos.positive(gcTtlNanos, "life of old versions");
+            Nanos.positive(rangeMaxBytesMin, "least range size");
         }
 
         static ReplicationSettings defaults() {
             return new ReplicationSettings(
-                    60 * Nanos.SECONDS, 16L << 20, 120 * Nanos.SECONDS, 14_400 * Nanos.SECONDS);
+                    60 * Nanos.SECONDS,
+                    16L << 20,
+                    120 * Nanos.SECONDS,
+                    14_400 * Nanos.SECONDS,
+                    64L << 20);
         }
     }
 }

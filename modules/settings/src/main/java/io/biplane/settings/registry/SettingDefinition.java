@@ -33,6 +33,13 @@ public record SettingDefinition(
     /** Source: CockroachDB {@code minSnapshotRate}. */
     private static final long SNAPSHOT_RATE_MIN = 1L << 20;
 
+    private static final List<String> NON_NEGATIVE = List.of(
+            SettingNames.LOAD_REBALANCING_INTERVAL,
+            SettingNames.REBALANCE_CPU,
+            SettingNames.REBALANCE_QPS,
+            SettingNames.SPLIT_CPU,
+            SettingNames.SPLIT_QPS);
+
     /**
      * A value of this setting in canonical notation.
      *
@@ -57,6 +64,10 @@ public record SettingDefinition(
                 && SettingText.bytes(value) < SNAPSHOT_RATE_MIN) {
             throw new IllegalArgumentException(
                     "snapshot rate cannot be set to a value below 1.0 MiB: " + value);
+        }
+        if (NON_NEGATIVE.contains(name) && value.startsWith("-")) {
+            throw new IllegalArgumentException(
+                    "cannot be set to a negative value: " + value + "; use 0 or more");
         }
         if (name.equals(SettingNames.WORKMEM) && SettingText.bytes(value) <= 0) {
             throw new IllegalArgumentException("cannot be set to a non-positive value: " + value);
@@ -84,6 +95,8 @@ public record SettingDefinition(
         return switch (name) {
             case SettingNames.DISTSQL -> List.of("off", "auto", "on", "always");
             case SettingNames.BREAKERS -> List.of("no ranges", "liveness range only", "all ranges");
+            case SettingNames.LOAD_REBALANCING -> List.of("off", "leases", "leases and replicas");
+            case SettingNames.LOAD_OBJECTIVE -> List.of("qps", "cpu");
             default -> List.of();
         };
     }

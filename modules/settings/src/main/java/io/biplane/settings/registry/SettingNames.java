@@ -19,5 +19,27 @@ public final class SettingNames {
     /** Memory of a statement. */
     public static final String WORKMEM = "sql.distsql.temp_storage.workmem";
 
+    /** What may move to even out load. */
+    public static final String LOAD_REBALANCING = "kv.allocator.load_based_rebalancing";
+
+    /** How often a store compares its load with the mean. */
+    public static final String LOAD_REBALANCING_INTERVAL =
+            "kv.allocator.load_based_rebalancing_interval";
+
+    /** Whether load is CPU time or requests. */
+    public static final String LOAD_OBJECTIVE = "kv.allocator.load_based_rebalancing.objective";
+
+    /** The share by which a store's CPU time may exceed the mean. */
+    public static final String REBALANCE_CPU = "kv.allocator.store_cpu_rebalance_threshold";
+
+    /** The share by which a store's requests may exceed the mean. */
+    public static final String REBALANCE_QPS = "kv.allocator.qps_rebalance_threshold";
+
+    /** The CPU time per second above which a range splits. */
+    public static final String SPLIT_CPU = "kv.range_split.load_cpu_threshold";
+
+    /** The requests per second above which a range splits. */
+    public static final String SPLIT_QPS = "kv.range_split.load_qps_threshold";
+
     private SettingNames() {}
 }

@@ -10,14 +10,19 @@ import java.util.stream.Stream;
  *
  * @param numReplicas voters, if the cluster has enough nodes
  * @param gcTtlNanos how long an overwritten version can be read
+ * @param rangeMaxBytes a range splits when its versions take more
  * @param constraints one conjunction for all replicas, or any number with a count each
  * @param leasePreferences the best first
  */
 public record SpanConfig(
         int numReplicas,
         long gcTtlNanos,
+        long rangeMaxBytes,
         List<Conjunction> constraints,
         List<Conjunction> leasePreferences) {
+    /** Source: docs/reference/operations.md §7. */
+    public static final long DEFAULT_RANGE_MAX_BYTES = 512L << 20;
+
     public SpanConfig {
         constraints = List.copyOf(constraints);
         leasePreferences = List.copyOf(leasePreferences);
@@ -25,7 +30,8 @@ public record SpanConfig(
 
     /** A configuration that lets replicas and the lease be anywhere. */
     public static SpanConfig of(int numReplicas, long gcTtlNanos) {
-        return new SpanConfig(numReplicas, gcTtlNanos, List.of(), List.of());
+        return new SpanConfig(
+                numReplicas, gcTtlNanos, DEFAULT_RANGE_MAX_BYTES, List.of(), List.of());
     }
 
     /** This configuration, overridden by the fields that the zone sets. */
@@ -35,6 +41,7 @@ public record SpanConfig(
                 zone.value(ZoneField.GC_TTL_SECONDS)
                         .map(seconds -> TimeUnit.SECONDS.toNanos(Long.parseLong(seconds)))
                         .orElse(gcTtlNanos),
+                zone.value(ZoneField.RANGE_MAX_BYTES).map(Long::parseLong).orElse(rangeMaxBytes),
                 zone.value(ZoneField.CONSTRAINTS)
                         .map(ConstraintSyntax::constraints)
                         .orElse(constraints),
@@ -47,6 +54,7 @@ public record SpanConfig(
     public String value(ZoneField field) {
         return switch (field) {
             case GC_TTL_SECONDS -> Long.toString(-Math.floorDiv(-gcTtlNanos, 1_000_000_000L));
+            case RANGE_MAX_BYTES -> Long.toString(rangeMaxBytes);
             case NUM_REPLICAS -> Integer.toString(numReplicas);
             case CONSTRAINTS -> ConstraintSyntax.printConstraints(constraints);
             case LEASE_PREFERENCES -> ConstraintSyntax.printLeasePreferences(leasePreferences);

@@ -66,6 +66,18 @@ public record ZoneConfig(SortedMap<ZoneField, String> values) {
         return Optional.empty();
     }
 
+    /**
+     * Why the zone's own {@code range_max_bytes} is invalid; empty if it is valid or not set.
+     *
+     * @param minimumBytes the least that the cluster accepts
+     */
+    public Optional<String> sizeProblem(long minimumBytes) {
+        return value(ZoneField.RANGE_MAX_BYTES)
+                .filter(bytes -> Long.parseLong(bytes) < minimumBytes)
+                .map(bytes ->
+                        "RangeMaxBytes " + bytes + " less than minimum allowed " + minimumBytes);
+    }
+
     /** The stored form: a format version, then the name and value of each field. */
     public byte[] bytes() {
         ByteWriter out = new ByteWriter(64).varint(FORMAT);

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 /** The fields of a zone, in the order in which they are shown. */
 public enum ZoneField {
+    RANGE_MAX_BYTES("range_max_bytes", "134217728"),
     GC_TTL_SECONDS("gc.ttlseconds", "600"),
     NUM_REPLICAS("num_replicas", "5"),
     CONSTRAINTS("constraints", "'[+region=us-east]' or '{+region=us-east: 2, +region=us-west: 1}'"),
@@ -25,7 +26,7 @@ public enum ZoneField {
 
     /** Whether its value is an integer; the others are strings. */
     public boolean isNumber() {
-        return this == GC_TTL_SECONDS || this == NUM_REPLICAS;
+        return this == RANGE_MAX_BYTES || this == GC_TTL_SECONDS || this == NUM_REPLICAS;
     }
 
     /** Valid values, as they are written in SQL. */
@@ -40,12 +41,21 @@ public enum ZoneField {
      */
     public String canonical(String value) {
         return switch (this) {
+            case RANGE_MAX_BYTES -> Long.toString(byteCount(value));
             case GC_TTL_SECONDS, NUM_REPLICAS -> Integer.toString(number(value));
             case CONSTRAINTS ->
                 ConstraintSyntax.printConstraints(ConstraintSyntax.constraints(value));
             case LEASE_PREFERENCES ->
                 ConstraintSyntax.printLeasePreferences(ConstraintSyntax.leasePreferences(value));
         };
+    }
+
+    private static long byteCount(String value) {
+        try {
+            return Long.parseLong(value);
+        } catch (NumberFormatException notANumber) {
+            throw new IllegalArgumentException(value + " is not a number of bytes", notANumber);
+        }
     }
 
     private static int number(String value) {

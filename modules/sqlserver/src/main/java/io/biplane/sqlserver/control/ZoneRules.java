@@ -39,12 +39,8 @@ final class ZoneRules {
     private static final List<String> PUBLIC_TIERS = List.of("region", "zone");
 
     /** Fields of the modelled system that would have no effect here. */
-    private static final List<String> UNSUPPORTED_FIELDS = List.of(
-            "global_reads",
-            "num_voters",
-            "range_max_bytes",
-            "range_min_bytes",
-            "voter_constraints");
+    private static final List<String> UNSUPPORTED_FIELDS =
+            List.of("global_reads", "num_voters", "range_min_bytes", "voter_constraints");
 
     private ZoneRules() {}
 
@@ -146,6 +142,13 @@ final class ZoneRules {
                             "A list applies to every replica. To spread replicas, give counts: '{+region=a: 2, +region=b: 1}'.")
                     .toException();
         }
+    }
+
+    /** Checks the fields that one statement sets. */
+    static void checkAssigned(ZoneConfig assigned, ServerView server) {
+        assigned.sizeProblem(server.zoneDefaults().rangeMaxBytesMin()).ifPresent(problem -> {
+            throw invalid(problem);
+        });
     }
 
     static SqlException invalid(String problem) {

@@ -83,6 +83,7 @@ final class ZoneStatements implements ZonePort {
                         .toException();
             }
         }
+        ZoneRules.checkAssigned(set, context.server());
         return tree.zones().getOrDefault(zone, ZoneConfig.EMPTY).with(set);
     }
 

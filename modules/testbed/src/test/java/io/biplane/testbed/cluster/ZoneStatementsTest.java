@@ -98,6 +98,7 @@ class ZoneStatementsTest {
                         "raw_config_sql"))
                 .containsExactly("""
                         ALTER TABLE "My Shop".public.orders CONFIGURE ZONE USING
+                        \trange_max_bytes = 536870912,
                         \tgc.ttlseconds = 600,
                         \tnum_replicas = 5,
                         \tconstraints = '{+region=west: 3}',
@@ -285,7 +286,8 @@ class ZoneStatementsTest {
         String range = ranges("t", "range_id").get(0);
         String cases = """
                 ALTER TABLE t ZONE replicas = 3                        | 22023 unsupported zone config parameter: "replicas"
-                ALTER TABLE t ZONE range_max_bytes = 1                 | 0A000 range_max_bytes
+                ALTER TABLE t ZONE range_min_bytes = 1                 | 0A000 range_min_bytes
+                ALTER TABLE t ZONE range_max_bytes = 1                 | 23514 RangeMaxBytes 1 less than minimum allowed 67108864
                 ALTER TABLE t ZONE gc.ttlseconds = -1                  | 23514 GC.TTLSeconds -1 less than minimum allowed 1
                 ALTER TABLE t ZONE gc.ttlseconds = 9999999999          | 22023 not a 32-bit integer
                 ALTER TABLE t ZONE num_replicas = 2                    | 23514 at least 3 replicas

@@ -247,10 +247,10 @@ public final class ScenarioBinder {
     private Environment environment(
             Fields fields, Known known, List<ClusterSpec> clusters, long horizonNanos, Tree tree) {
         Fields clockFields = section(fields, ScenarioKeys.CLOCKS, EnvironmentKeys.CLOCKS);
+        Fields timingFields = section(fields, ScenarioKeys.TIMINGS, TimingKeys.TIMINGS);
+        ZoneBinder.checkSizes(context, clusters, timingFields);
         TimingBinder timings = new TimingBinder(
-                context,
-                section(fields, ScenarioKeys.TIMINGS, TimingKeys.TIMINGS),
-                clockFields.value(EnvironmentKeys.MAX_OFFSET));
+                context, timingFields, clockFields.value(EnvironmentKeys.MAX_OFFSET));
         ClockSpec clocks = new ClockBinder(context).bind(clockFields, clusters, timings);
         Fields store = section(fields, ScenarioKeys.OBJECT_STORE, BackupKeys.OBJECT_STORE);
         return new Environment(

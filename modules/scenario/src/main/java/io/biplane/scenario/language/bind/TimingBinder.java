@@ -118,7 +118,8 @@ final class TimingBinder {
                         fields.value(TimingKeys.REPLICATE_QUEUE),
                         fields.value(TimingKeys.RAFT_LOG_TRUNCATION),
                         DEFAULTS.replication().commitRecordNanos(),
-                        fields.value(TimingKeys.GC_TTL)));
+                        fields.value(TimingKeys.GC_TTL),
+                        fields.value(TimingKeys.MIN_RANGE_MAX_BYTES)));
     }
 
     /** How long a node takes to start; reports a start without an end. */

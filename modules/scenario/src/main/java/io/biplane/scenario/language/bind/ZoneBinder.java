@@ -1,10 +1,12 @@
 package io.biplane.scenario.language.bind;
 
 import io.biplane.scenario.language.grammar.ClusterKeys;
+import io.biplane.scenario.language.grammar.TimingKeys;
 import io.biplane.scenario.language.grammar.ZoneKeys;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ZoneSpec;
 import io.biplane.scenario.source.Problem;
@@ -52,6 +54,8 @@ final class ZoneBinder {
                 .ifPresent(count -> values.put(ZoneField.NUM_REPLICAS, count.toString()));
         fields.optional(ZoneKeys.GC_TTL_SECONDS)
                 .ifPresent(ttl -> values.put(ZoneField.GC_TTL_SECONDS, ttl.toString()));
+        fields.optional(ZoneKeys.RANGE_MAX_BYTES)
+                .ifPresent(bytes -> values.put(ZoneField.RANGE_MAX_BYTES, bytes.toString()));
         fields.optional(ZoneKeys.CONSTRAINTS)
                 .ifPresent(text -> values.put(ZoneField.CONSTRAINTS, text));
         fields.optional(ZoneKeys.LEASE_PREFERENCES)
@@ -62,6 +66,24 @@ final class ZoneBinder {
                 names.stream().skip(1).findFirst(),
                 new ZoneConfig(values),
                 entry.position());
+    }
+
+    /** Reports the zones whose ranges would be smaller than the timings allow. */
+    static void checkSizes(ReadContext context, List<ClusterSpec> clusters, Fields timings) {
+        if (!timings.isSure(TimingKeys.MIN_RANGE_MAX_BYTES)) {
+            return;
+        }
+        for (ClusterSpec cluster : clusters) {
+            for (ZoneSpec zone : cluster.storage().zones()) {
+                zone.config()
+                        .sizeProblem(timings.value(TimingKeys.MIN_RANGE_MAX_BYTES))
+                        .ifPresent(problem -> context.report(
+                                zone.position(),
+                                Problem.Kind.MEANING,
+                                problem,
+                                "lower the minimum, as in timings: { min_range_max_bytes: 4KiB }"));
+            }
+        }
     }
 
     private void check(ZoneSpec zone, List<ZoneSpec> all, List<NodeSpec> nodes) {

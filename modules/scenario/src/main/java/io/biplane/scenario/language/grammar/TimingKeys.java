@@ -79,6 +79,13 @@ public final class TimingKeys {
                     + " are removed. An older transaction fails, even one of the set-up or a final"
                     + " read.");
 
+    public static final SchemaKey<Long> MIN_RANGE_MAX_BYTES = defaulted(
+            "min_range_max_bytes",
+            Sizes.SIZE,
+            "64MiB",
+            "COCKROACH_MIN_RANGE_MAX_BYTES. The least range_max_bytes that a zone may have."
+                    + " Lower it to see ranges split by size in a small scenario.");
+
     /**
      * Source of the default: a few seconds are CockroachDB's aim for a whole node
      * (cockroachdb/cockroach#130252), and 0.2 ms a replica were measured (#110555), which a
@@ -94,7 +101,7 @@ public final class TimingKeys {
     /** Timings. */
     public static final SectionShape TIMINGS = SectionShape.of(
             "timings",
-            "Node timings, and one size, that are not cluster settings. Each process"
+            "Node timings, and sizes, that are not cluster settings. Each process"
                     + " starts with them.",
             NETWORK_TIMEOUT,
             RAFT_TICK,
@@ -106,6 +113,7 @@ public final class TimingKeys {
             REPLICATE_QUEUE,
             RAFT_LOG_TRUNCATION,
             GC_TTL,
+            MIN_RANGE_MAX_BYTES,
             START);
 
     private TimingKeys() {}

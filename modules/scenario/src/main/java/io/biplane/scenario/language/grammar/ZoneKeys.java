@@ -8,6 +8,7 @@ import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.language.types.Sizes;
 import io.biplane.settings.zone.ZoneField;
 
 import org.jspecify.annotations.NullMarked;
@@ -49,13 +50,19 @@ public final class ZoneKeys {
             Quantities.count("ttl-seconds", 1, 1_000_000_000),
             "How long overwritten versions can be read, in place of timings.gc_ttl.");
 
+    public static final SchemaKey<Long> RANGE_MAX_BYTES = optional(
+            ZoneField.RANGE_MAX_BYTES.toString(),
+            Sizes.SIZE,
+            "A range splits when it is larger. At least timings.min_range_max_bytes. Default: 512MiB.");
+
     static final SectionShape ZONE = SectionShape.of(
             "zone-config",
             "The fields of CONFIGURE ZONE (docs/ranges.md). The scenario begins when the ranges have moved accordingly.",
             NUM_REPLICAS,
             CONSTRAINTS,
             LEASE_PREFERENCES,
-            GC_TTL_SECONDS);
+            GC_TTL_SECONDS,
+            RANGE_MAX_BYTES);
 
     private ZoneKeys() {}
 
