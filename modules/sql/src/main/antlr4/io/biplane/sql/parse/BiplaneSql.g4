@@ -49,6 +49,7 @@ statement
     | ownerChange
     | sessionSetting
     | prepare
+    | cursorStatement
     | explain
     | maintenance
     ;
@@ -71,13 +72,16 @@ unionArms : intersectArms ((UNION | EXCEPT) (ALL | DISTINCT)? intersectArms)* ;
 intersectArms : queryPrimary (INTERSECT (ALL | DISTINCT)? queryPrimary)* ;
 
 queryPrimary
-    : SELECT (ALL | DISTINCT)? selectItem (COMMA selectItem)*
+    : SELECT (ALL | DISTINCT distinctOn?)? selectItem (COMMA selectItem)*
       (FROM tableRef (COMMA tableRef)* asOfClause?)?
-      where? groupBy? having?
+      where? groupBy? having? (WINDOW namedWindow (COMMA namedWindow)*)?
     | VALUES valueRow (COMMA valueRow)*
     | TABLE tableName
     | LPAREN select RPAREN
     ;
+
+distinctOn : ON LPAREN expr (COMMA expr)* RPAREN ;
+namedWindow : name AS LPAREN window RPAREN ;
 
 selectItem
     : STAR                                   # starItem
@@ -85,12 +89,15 @@ selectItem
     | expr (AS anyName | bareAlias)?         # exprItem
     ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+queryWord : CLOSE | CURSOR | DECLARE | EXCLUDE | FOLLOWING | MOVE | PRECEDING ;
+
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | queryWord | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
 joinPart
     : CROSS JOIN tablePrimary
+    | NATURAL joinKind? JOIN tablePrimary
     | joinKind? JOIN tablePrimary (ON expr | USING nameList)
     ;
 
@@ -126,6 +133,14 @@ orderItem : expr (ASC | DESC)? (NULLS (FIRST | LAST))? ;
 limitPart
     : LIMIT (ALL | expr)
     | OFFSET expr (ROW | ROWS)?
+    | FETCH (FIRST | next=name) expr? (ROW | ROWS) (ONLY | WITH ties=name)
+    ;
+
+/** The options of a cursor, HOLD and the directions are matched as names. */
+cursorStatement
+    : DECLARE cursor=name words+=name* CURSOR ((WITH | WITHOUT) hold=name)? FOR select
+    | (FETCH | MOVE) direction=name? (ALL | MINUS? INTEGER)? (FROM | IN)? cursor=name
+    | CLOSE cursor=name
     ;
 
 /** NOWAIT and SKIP LOCKED are no keywords elsewhere. */
@@ -572,7 +587,7 @@ primary
     | EXTRACT LPAREN (name | string) FROM expr RPAREN
     | POSITION LPAREN concat IN concat RPAREN
     | CURRENT_TIMESTAMP LPAREN precision=INTEGER RPAREN
-    | functionCall (FILTER LPAREN where RPAREN)? (OVER LPAREN window RPAREN)?
+    | functionCall (FILTER LPAREN where RPAREN)? (OVER (windowName=name | LPAREN window RPAREN))?
     | bareFunction
     | SUBSTRING LPAREN expr (FROM expr)? (FOR expr)? (COMMA expr)* RPAREN
     | TRIM LPAREN (BOTH | LEADING | TRAILING)? (FROM expr | expr (FROM expr | COMMA expr)?) RPAREN
@@ -588,8 +603,15 @@ functionCall
     ;
 
 window
-    : (PARTITION BY expr (COMMA expr)*)? (ORDER BY orderItem (COMMA orderItem)*)?
+    : base=name? (PARTITION BY expr (COMMA expr)*)? (ORDER BY orderItem (COMMA orderItem)*)? frame?
     ;
+
+/** RANGE, GROUPS, CURRENT, UNBOUNDED, TIES and NO OTHERS are matched as names. */
+frame
+    : units=name (BETWEEN frameBound AND frameBound | frameBound) (EXCLUDE (GROUP | excluded+=name excluded+=name?))?
+    ;
+
+frameBound : expr (PRECEDING | FOLLOWING) | current=name ROW ;
 
 functionWord : EXTRACT | POSITION | VACUUM ;
 
@@ -636,6 +658,7 @@ nonReserved
     | SESSION | SET | SETTING | SETTINGS | SHARE | SHARED | SHOW | START | STOP | STORING | SYMMETRIC | TABLES
     | TENANT | TENANTS | TIME | TRANSACTION | UNCOMMITTED | UNKNOWN | UPDATE | UPSERT | USER | USERS | VALUES
     | DATABASE | DATABASES | USE
+    | queryWord | FETCH | NATURAL | WINDOW
     | RELEASE | SAVEPOINT
     | constraintWord
     | BACKUP | BACKUPS | RESTORE
@@ -649,6 +672,8 @@ nonReserved
 // ---- tokens ----
 
 RELEASE : 'release' ; SAVEPOINT : 'savepoint' ;
+CLOSE : 'close' ; CURSOR : 'cursor' ; DECLARE : 'declare' ; FETCH : 'fetch' ; MOVE : 'move' ;
+EXCLUDE : 'exclude' ; FOLLOWING : 'following' ; NATURAL : 'natural' ; PRECEDING : 'preceding' ; WINDOW : 'window' ;
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 DEFERRABLE : 'deferrable' ; FOREIGN : 'foreign' ; GENERATED : 'generated' ; IDENTITY : 'identity' ; INITIALLY : 'initially' ;
 MATCH_WORD : 'match' ; NO : 'no' ;

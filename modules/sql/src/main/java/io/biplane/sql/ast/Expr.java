@@ -74,7 +74,7 @@ public sealed interface Expr {
 
     record Exists(Statement.Select query, int position) implements Expr {}
 
-    /** {@code (a, b)}: at least two values. */
+    /** {@code (a, b)} or {@code ROW(a)}. */
     record Row(List<Expr> items, int position) implements Expr {}
 
     /** {@code ARRAY[…]}. */
@@ -116,7 +116,9 @@ public sealed interface Expr {
     }
 
     /** {@code call OVER (…)}; {@code call} is a {@link FunctionCall} or an {@link Aggregated}. */
-    record Windowed(Expr call, List<Expr> partition, List<Query.Sort> order) implements Expr {
+    record Windowed(
+            Expr call, List<Expr> partition, List<Query.Sort> order, WindowFrame<Expr> frame)
+            implements Expr {
         @Override
         public int position() {
             return call.position();

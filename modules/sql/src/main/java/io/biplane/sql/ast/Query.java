@@ -23,7 +23,12 @@ public final class Query {
             int position)
             implements Body {}
 
-    public record Projection(boolean isDistinct, List<Item> items) {}
+    /** @param distinctOn the keys of DISTINCT ON; {@code isDistinct} is false if there are any */
+    public record Projection(boolean isDistinct, List<Expr> distinctOn, List<Item> items) {
+        public Projection(boolean isDistinct, List<Item> items) {
+            this(isDistinct, List.of(), items);
+        }
+    }
 
     /** {@code VALUES …}: at least one row. */
     public record Values(List<List<Expr>> rows, int position) implements Body {}
@@ -45,7 +50,12 @@ public final class Query {
     }
 
     /** One query of a WITH. */
-    public record CommonTable(Name name, List<Name> columns, Statement.Select query) {}
+    public record CommonTable(
+            Name name, List<Name> columns, Statement.Select query, boolean isRecursive) {
+        public CommonTable(Name name, List<Name> columns, Statement.Select query) {
+            this(name, columns, query, false);
+        }
+    }
 
     /** One entry of the select list. */
     public sealed interface Item {}
@@ -80,16 +90,26 @@ public final class Query {
     /** {@code columns} renames the first columns; possibly none. */
     public record Alias(String name, List<Name> columns) {}
 
-    /** {@code using} is empty when {@code on} is present; both are absent for a cross join. */
+    /**
+     * {@code using} is empty when {@code on} is present; both are absent for a cross join and a
+     * natural one.
+     */
     public record Join(
-            JoinKind kind, Source left, Source right, Optional<Expr> on, List<Name> using)
+            JoinKind kind,
+            Source left,
+            Source right,
+            Optional<Expr> on,
+            List<Name> using,
+            boolean isNatural)
             implements Source {}
 
-    /** Joins that are supported. RIGHT is turned round by the parser. */
+    /** Which rows without a match a join keeps. */
     public enum JoinKind {
         CROSS,
         INNER,
-        LEFT
+        LEFT,
+        RIGHT,
+        FULL
     }
 
     /** Parts as written, last is the table's own name. */

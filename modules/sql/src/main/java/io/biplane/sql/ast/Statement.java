@@ -254,6 +254,30 @@ public sealed interface Statement
     /** {@code name} is empty for ALL. */
     record Deallocate(Optional<Name> name) implements Session {}
 
+    /** DECLARE, FETCH, MOVE or CLOSE. */
+    sealed interface OnCursor extends Session {
+        Name cursor();
+    }
+
+    /** @param isHeld WITH HOLD: the cursor stays open after its transaction commits */
+    record Declare(Name cursor, boolean isHeld, Select query) implements OnCursor {}
+
+    /** @param isMove the rows are skipped and not returned */
+    record Fetch(Name cursor, boolean isMove, Direction direction, long count)
+            implements OnCursor {}
+
+    /** What the count of a {@link Fetch} means. */
+    enum Direction {
+        /** That many rows; {@link Long#MAX_VALUE} for ALL. */
+        FORWARD,
+        /** The row that far after the current one. */
+        RELATIVE,
+        /** The row with that number, from 1. */
+        ABSOLUTE
+    }
+
+    record Close(Name cursor) implements OnCursor {}
+
     /** What DISCARD throws away. */
     enum Discard implements Session {
         ALL,
@@ -271,7 +295,7 @@ public sealed interface Statement
     /** What connection pools send to reset features that a session here cannot have used. */
     enum PoolReset implements Session {
         SESSION_AUTHORIZATION("SET SESSION AUTHORIZATION DEFAULT", "SET"),
-        /** There are no cursors; the wire protocol closes its portals when it sees the tag. */
+        /** Closes all cursors; the wire protocol closes its portals when it sees the tag. */
         CLOSE_ALL("CLOSE ALL", "CLOSE CURSOR ALL"),
         UNLISTEN_ALL("UNLISTEN *", "UNLISTEN");
 

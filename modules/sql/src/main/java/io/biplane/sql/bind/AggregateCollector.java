@@ -27,6 +27,7 @@ final class AggregateCollector {
 
     private List<Scalar.WindowOrder> order = List.of();
     private final SetCalls sets = new SetCalls();
+    private boolean isOfWindow;
 
     /** A column outside all aggregates, and where it was read. */
     private record Met(Scalar column, int position) {}
@@ -39,6 +40,13 @@ final class AggregateCollector {
     static AggregateCollector none(String clause) {
         AggregateCollector collector = new AggregateCollector();
         collector.forbiddenIn = Optional.of(clause);
+        return collector;
+    }
+
+    /** For the one aggregate before an OVER, whose operand may contain the query's aggregates. */
+    static AggregateCollector ofWindow() {
+        AggregateCollector collector = new AggregateCollector();
+        collector.isOfWindow = true;
         return collector;
     }
 
@@ -171,8 +179,10 @@ final class AggregateCollector {
                     "aggregate functions are not allowed in " + forbiddenIn.get(),
                     position);
         }
-        aggregate.operand().ifPresent(operand -> rejectWithin(operand, position));
-        rejectOuter(aggregate, position);
+        if (!isOfWindow) {
+            aggregate.operand().ifPresent(operand -> rejectWithin(operand, position));
+            rejectOuter(aggregate, position);
+        }
         positions.add(position);
         int index = aggregates.indexOf(aggregate);
         if (index < 0) {

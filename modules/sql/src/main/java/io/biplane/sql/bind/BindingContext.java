@@ -5,6 +5,7 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.typing.Parameters;
@@ -27,8 +28,20 @@ final class BindingContext {
     /** Most tables in one statement. Our choice: joins are in memory. */
     private static final int TABLES_MAX = 64;
 
-    /** What WITH has named. */
-    record CommonTable(String name, int id, List<Output> outputs) {}
+    /**
+     * What WITH has named.
+     *
+     * @param refusal present where the name is taken but must not be read
+     */
+    record CommonTable(String name, int id, List<Output> outputs, Optional<SqlError> refusal) {
+        CommonTable(String name, int id, List<Output> outputs) {
+            this(name, id, outputs, Optional.empty());
+        }
+
+        static CommonTable refused(String name, SqlError refusal) {
+            return new CommonTable(name, 0, List.of(), Optional.of(refusal));
+        }
+    }
 
     /** Of the whole statement: the tables found so far and the last id of a common table. */
     private static final class Shared {
@@ -130,6 +143,9 @@ final class BindingContext {
         if (name.parts().size() == 1) {
             for (int i = commonTables.size() - 1; i >= 0; i--) {
                 if (commonTables.get(i).name().equals(name.table())) {
+                    commonTables.get(i).refusal().ifPresent(refusal -> {
+                        throw refusal.at(name.position()).toException();
+                    });
                     return Optional.of(commonTables.get(i));
                 }
             }

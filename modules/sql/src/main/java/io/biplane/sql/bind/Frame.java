@@ -13,12 +13,22 @@ final class Frame {
     private final Scope outer;
     private final List<Scalar> arguments = new ArrayList<>();
 
+    /**
+     * While set, names resolve past the columns of {@link #outer}, as for a table that is not
+     * LATERAL.
+     */
+    private boolean isHiding;
+
     Frame(Scope outer) {
         this.outer = outer;
     }
 
     Scope outer() {
-        return outer;
+        return isHiding ? Scope.EMPTY.within(outer.frame()) : outer;
+    }
+
+    void setHiding(boolean isHiding) {
+        this.isHiding = isHiding;
     }
 
     /** {@code value} of the outer query as the inner one sees it. */

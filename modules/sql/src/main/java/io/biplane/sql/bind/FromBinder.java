@@ -1,17 +1,13 @@
 package io.biplane.sql.bind;
 
 import io.biplane.sql.ast.Expr;
-import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Scalar;
-import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SetFunction;
 import io.biplane.sql.types.SqlType;
 
@@ -31,11 +27,19 @@ final class FromBinder {
     private final BindingContext context;
     private final LockingClauses locking;
 
+    /** The borders to earlier tables of this FROM, which only its LATERAL items see. */
+    private final List<Frame> earlier;
+
     FromBinder(BindingContext context) {
         this(context, new LockingClauses(List.of()));
     }
 
     FromBinder(BindingContext context, LockingClauses locking) {
+        this(context, locking, List.of());
+    }
+
+    private FromBinder(BindingContext context, LockingClauses locking, List<Frame> earlier) {
+        this.earlier = earlier;
         this.context = context;
         this.locking = locking;
     }
@@ -59,6 +63,13 @@ final class FromBinder {
     }
 
     private Bound bind(Query.Source source) {
+        earlier.forEach(frame -> frame.setHiding(!isLateral(source)));
+        Bound bound = item(source);
+        earlier.forEach(frame -> frame.setHiding(true));
+        return bound;
+    }
+
+    private Bound item(Query.Source source) {
         if (source instanceof Query.Join join) {
             return join(join);
         }
@@ -162,75 +173,24 @@ final class FromBinder {
 
     private Bound join(Query.Join join) {
         Bound left = bind(join.left());
+        if (!hasLateral(join.right())) {
+            return new JoinBinder(context, join, left, bind(join.right())).bind(List.of());
+        }
         Frame frame = new Frame(left.scope());
-        Bound right = lateral(join.right(), frame);
-        Scope scope = left.scope().join(right.scope());
-        Optional<Scalar> on = Optional.empty();
-        if (join.on().isPresent()) {
-            ExprBinder exprs =
-                    new ExprBinder(scope, context, AggregateCollector.none("JOIN conditions"));
-            on = Optional.of(exprs.condition(join.on().get(), "JOIN/ON"));
-        } else if (!join.using().isEmpty()) {
-            List<Scalar> equalities = new ArrayList<>();
-            List<Integer> lefts = new ArrayList<>();
-            List<Integer> rights = new ArrayList<>();
-            ExprBinder exprs =
-                    new ExprBinder(Scope.EMPTY, context, AggregateCollector.none("USING"));
-            for (Query.Name name : join.using()) {
-                Scalar.Column ofLeft = using(name, left.scope(), "left");
-                int ofRight = left.scope().width()
-                        + using(name, right.scope(), "right").index();
-                lefts.add(ofLeft.index());
-                rights.add(ofRight);
-                equalities.add(exprs.operator(
-                        BinaryOperator.EQ, ofLeft, scope.column(ofRight), name.position()));
-            }
-            on = Optional.of(Scalars.conjunction(equalities));
-            scope = scope.merged(lefts, rights);
-        }
-        Rel.JoinKind kind = switch (join.kind()) {
-            case CROSS -> Rel.JoinKind.CROSS;
-            case INNER -> Rel.JoinKind.INNER;
-            case LEFT -> Rel.JoinKind.LEFT;
-        };
-        int leftWidth = left.scope().width();
-        Rel rel = frame.arguments().isEmpty()
-                ? new Rel.Join(kind, left.rel(), right.rel(), leftWidth, on)
-                : new Rel.Apply(
-                        kind,
-                        left.rel(),
-                        right.rel(),
-                        new Rel.Passing(leftWidth, frame.arguments()),
-                        on);
-        List<LockingClauses.Target> locked = new ArrayList<>(left.locked());
-        right.locked().forEach(target -> locked.add(target.shifted(leftWidth)));
-        return new Bound(rel, scope, locked);
+        List<Frame> frames = new ArrayList<>(earlier);
+        frames.add(frame);
+        Bound right = new FromBinder(context.within(frame), locking, frames).bind(join.right());
+        return new JoinBinder(context, join, left, right).bind(frame.arguments());
     }
 
-    /** The right side of a join, which sees the left one if it is LATERAL or a function. */
-    private Bound lateral(Query.Source source, Frame left) {
-        Bound right;
-        if (source instanceof Query.Derived derived && derived.isLateral()) {
-            right = derived(derived, context.within(left));
-        } else if (source instanceof Query.Function function) {
-            right = function(function, context.within(left));
-        } else {
-            return bind(source);
-        }
-        return new Bound(right.rel(), right.scope().within(context.frame()));
+    private static boolean isLateral(Query.Source source) {
+        return source instanceof Query.Function
+                || source instanceof Query.Derived derived && derived.isLateral();
     }
 
-    /** The column of one side that USING names. */
-    private static Scalar.Column using(Query.Name name, Scope scope, String side) {
-        return scope.own(new Expr.ColumnName(List.of(), name.text(), name.position()))
-                .orElseThrow(() -> undefined(name, side));
-    }
-
-    private static SqlException undefined(Query.Name name, String side) {
-        return new SqlException(
-                SqlState.UNDEFINED_COLUMN,
-                "column \"" + name.text() + "\" specified in USING clause does not exist in " + side
-                        + " table",
-                name.position());
+    private static boolean hasLateral(Query.Source source) {
+        return source instanceof Query.Join join
+                ? hasLateral(join.right()) || hasLateral(join.left())
+                : isLateral(source);
     }
 }

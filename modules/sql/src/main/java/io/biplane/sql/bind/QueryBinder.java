@@ -3,11 +3,13 @@ package io.biplane.sql.bind;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.WindowFrame;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.relation.Rels;
+import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.Kind;
@@ -31,6 +33,9 @@ final class QueryBinder {
     private final List<Output> outputs = new ArrayList<>();
     private boolean isOpen;
 
+    /** Present if the query is one of WITH RECURSIVE. */
+    private Optional<Query.CommonTable> recursive = Optional.empty();
+
     QueryBinder(BindingContext context) {
         this.context = context;
     }
@@ -45,7 +50,9 @@ final class QueryBinder {
                         "WITH query name \"" + table.name().text() + "\" specified more than once",
                         table.name().position());
             }
-            definitions.add(define(table));
+            definitions.add(define(
+                    table,
+                    select.with().subList(definitions.size() + 1, select.with().size())));
         }
         BoundStatement.Select bound = body(select);
         Rel rel = bound.rel();
@@ -62,18 +69,27 @@ final class QueryBinder {
     }
 
     /** Names one query of a WITH, for those after it and for the body; the body is missing yet. */
-    private Rel.With define(Query.CommonTable table) {
-        int position = table.name().position();
-        BoundStatement.Select query = new QueryBinder(context.deeper(position)).bind(table.query());
+    private Rel.With define(Query.CommonTable table, List<Query.CommonTable> later) {
+        BindingContext inner = context.deeper(table.name().position());
+        QueryBinder binder = new QueryBinder(
+                table.isRecursive() ? RecursionBinder.reserve(inner, table, later) : inner);
+        binder.recursive = Optional.of(table).filter(Query.CommonTable::isRecursive);
+        BoundStatement.Select query = binder.bind(table.query());
+        int id = context.nextId();
+        context = context.with(named(table, id, query.outputs()));
+        return new Rel.With(id, query.rel(), query.rel());
+    }
+
+    /** {@code table} with the columns {@code outputs}, under the names that it gives them. */
+    static BindingContext.CommonTable named(Query.CommonTable table, int id, List<Output> outputs) {
         Query.Alias alias = new Query.Alias(table.name().text(), table.columns());
-        Scope renamed = Scope.of(query.outputs(), alias.name()).renamed(alias, position);
+        Scope renamed =
+                Scope.of(outputs, alias.name()).renamed(alias, table.name().position());
         List<Output> named = new ArrayList<>();
         for (int i = 0; i < renamed.width(); i++) {
             named.add(new Output(renamed.column(i).name(), renamed.column(i).type()));
         }
-        int id = context.nextId();
-        context = context.with(new BindingContext.CommonTable(alias.name(), id, named));
-        return new Rel.With(id, query.rel(), query.rel());
+        return new BindingContext.CommonTable(alias.name(), id, named);
     }
 
     private BoundStatement.Select body(Statement.Select select) {
@@ -87,7 +103,7 @@ final class QueryBinder {
                                 : "UNION/INTERSECT/EXCEPT");
         BoundStatement.Select bound = select.body() instanceof Query.Values values
                 ? new ValuesBinder(context).bind(values, isOpen)
-                : new SetOperationBinder(context).bind((Query.SetOperation) select.body());
+                : setOperation((Query.SetOperation) select.body());
         if (select.ordering().equals(Query.Ordering.NONE)) {
             return bound;
         }
@@ -105,6 +121,12 @@ final class QueryBinder {
                 ? bound.rel()
                 : new Rel.Project(bound.rel(), List.copyOf(columns));
         return finish(rel, select.ordering(), sort, List.of(), width);
+    }
+
+    private BoundStatement.Select setOperation(Query.SetOperation operation) {
+        return recursive.isPresent() && operation.kind().operator() == Query.SetOperator.UNION
+                ? new RecursionBinder(context, recursive.get()).bind(operation)
+                : new SetOperationBinder(context).bind(operation);
     }
 
     private BoundStatement.Select block(Query.Block block, Query.Ordering ordering) {
@@ -126,6 +148,7 @@ final class QueryBinder {
         for (Query.Sort key : ordering.keys()) {
             sort.add(sortKey(key, block.projection().isDistinct(), exprs, width));
         }
+        List<Integer> distinctOn = distinctOn(block.projection().distinctOn(), sort, exprs, width);
         Optional<Scalar> having =
                 block.grouping().having().map(expr -> exprs.condition(expr, "HAVING"));
         having.ifPresent(condition -> WindowBinder.reject(
@@ -151,7 +174,50 @@ final class QueryBinder {
             locking.forbidWith("DISTINCT clause");
             rel = new Rel.Distinct(rel);
         }
+        if (!distinctOn.isEmpty()) {
+            locking.forbidWith("DISTINCT clause");
+            rel = firstOfEach(rel, distinctOn, sort);
+        }
         return finish(rel, ordering, sort, locked, width);
+    }
+
+    /** The columns of DISTINCT ON; 42P10 unless ORDER BY begins with them. */
+    private List<Integer> distinctOn(
+            List<Expr> keys, List<Rel.SortKey> sort, ExprBinder exprs, int width) {
+        List<Integer> places =
+                keys.stream().map(key -> sortColumn(key, exprs, width)).toList();
+        TreeSet<Integer> missing = new TreeSet<>(places);
+        for (Rel.SortKey key : sort) {
+            if (!missing.isEmpty() && !places.contains(key.index())) {
+                throw new SqlException(
+                        SqlState.INVALID_COLUMN_REFERENCE,
+                        "SELECT DISTINCT ON expressions must match initial ORDER BY expressions",
+                        Positions.start(keys.get(places.indexOf(missing.first()))));
+            }
+            missing.remove(key.index());
+        }
+        return places;
+    }
+
+    /** Of the rows with equal {@code keys}, the first one in the order {@code sort}. */
+    private static Rel firstOfEach(Rel rel, List<Integer> keys, List<Rel.SortKey> sort) {
+        List<Scalar> all = Rels.columns(rel);
+        Scalar.WindowCall number = new Scalar.WindowCall(
+                "row_number",
+                List.of(),
+                keys.stream().map(all::get).toList(),
+                sort.stream()
+                        .map(key -> new Scalar.WindowOrder(
+                                all.get(key.index()), key.isDescending(), key.isNullsFirst()))
+                        .toList(),
+                WindowFrame.standard(),
+                SqlType.INT8);
+        Scalar isFirst = new Scalar.Call(
+                Operators.comparison(Expr.BinaryOperator.EQ, Kind.INT8),
+                List.of(
+                        new Scalar.Column(all.size(), SqlType.INT8, "row_number"),
+                        new Scalar.Constant(1L, SqlType.INT8)));
+        return new Rel.Project(new Rel.Filter(new Rel.Window(rel, List.of(number)), isFirst), all);
     }
 
     /** The rows as aggregates want them; the keys of the order stand behind the columns. */
@@ -159,11 +225,7 @@ final class QueryBinder {
         if (order.isEmpty()) {
             return rel;
         }
-        List<SqlType> types = Rels.types(rel);
-        List<Scalar> all = new ArrayList<>();
-        for (int i = 0; i < types.size(); i++) {
-            all.add(new Scalar.Column(i, types.get(i), "column" + (i + 1)));
-        }
+        List<Scalar> all = Rels.columns(rel);
         List<Rel.SortKey> keys = new ArrayList<>();
         for (Scalar.WindowOrder key : order) {
             keys.add(new Rel.SortKey(all.size(), key.isDescending(), key.isNullsFirst()));

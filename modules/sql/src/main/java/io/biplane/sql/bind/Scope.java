@@ -28,10 +28,25 @@ final class Scope {
      *
      * @param path the database and schema of its table; empty if {@code table} is an alias
      * @param isHidden not part of {@code *}
+     * @param isMerged replaced by USING, so that only its qualified name finds it
      */
-    record Entry(List<String> path, String table, String name, SqlType type, boolean isHidden) {
+    record Entry(
+            List<String> path,
+            String table,
+            String name,
+            SqlType type,
+            boolean isHidden,
+            boolean isMerged) {
+        Entry(List<String> path, String table, String name, SqlType type, boolean isHidden) {
+            this(path, table, name, type, isHidden, false);
+        }
+
         Entry named(String newName) {
-            return new Entry(path, table, newName, type, isHidden);
+            return new Entry(path, table, newName, type, isHidden, isMerged);
+        }
+
+        Entry merged() {
+            return new Entry(path, table, name, type, isHidden, true);
         }
 
         /** Whether no qualifiers can distinguish its table from that of {@code other}. */
@@ -124,13 +139,22 @@ final class Scope {
         return new Scope(joined, both, frame);
     }
 
-    /** This scope with each pair of columns of USING once in {@code *}, and before all others. */
-    Scope merged(List<Integer> lefts, List<Integer> rights) {
-        List<Integer> order = Stream.concat(lefts.stream(), starred.stream())
+    /**
+     * This scope after USING: {@code kept} stand first in {@code *}, in place of {@code replaced}.
+     */
+    Scope merged(List<Integer> kept, List<Integer> replaced) {
+        List<Entry> changed = new ArrayList<>(entries);
+        replaced.forEach(place -> changed.set(place, entries.get(place).merged()));
+        List<Integer> order = Stream.concat(kept.stream(), starred.stream())
                 .distinct()
-                .filter(place -> !rights.contains(place))
+                .filter(place -> !replaced.contains(place))
                 .toList();
-        return new Scope(entries, order, frame);
+        return new Scope(changed, order, frame);
+    }
+
+    /** The names of the columns in {@code *}. */
+    List<String> starredNames() {
+        return starred.stream().map(place -> entries.get(place).name()).toList();
     }
 
     int width() {
@@ -166,14 +190,16 @@ final class Scope {
         int found = -1;
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            if (!entry.name().equals(name.column()) || !isOf(entry, name.qualifiers())) {
+            if (!entry.name().equals(name.column())
+                    || !isOf(entry, name.qualifiers())
+                    || entry.isMerged() && name.qualifiers().isEmpty()) {
                 continue;
             }
-            boolean isMergedByUsing = found >= 0
+            boolean isShadowed = found >= 0
                     && name.qualifiers().isEmpty()
                     && !starred.contains(i)
                     && starred.contains(found);
-            if (found >= 0 && !isMergedByUsing) {
+            if (found >= 0 && !isShadowed) {
                 throw new SqlException(
                         SqlState.AMBIGUOUS_COLUMN,
                         "column reference \"" + name.column() + "\" is ambiguous",

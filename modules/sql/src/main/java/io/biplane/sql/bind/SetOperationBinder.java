@@ -24,8 +24,11 @@ final class SetOperationBinder {
     }
 
     BoundStatement.Select bind(Query.SetOperation operation) {
-        BoundStatement.Select left = arm(operation.left());
-        BoundStatement.Select right = arm(operation.right());
+        return combine(operation, arm(operation.left()), arm(operation.right()));
+    }
+
+    BoundStatement.Select combine(
+            Query.SetOperation operation, BoundStatement.Select left, BoundStatement.Select right) {
         String name = operation.kind().operator().name();
         int position = operation.right().position();
         if (left.outputs().size() != right.outputs().size()) {
@@ -56,12 +59,12 @@ final class SetOperationBinder {
                 outputs);
     }
 
-    private BoundStatement.Select arm(Query.Arm arm) {
+    BoundStatement.Select arm(Query.Arm arm) {
         return new QueryBinder(context.deeper(arm.position())).bindOpen(arm.query());
     }
 
     /** The query with its columns as values of the common types. */
-    private Rel converted(BoundStatement.Select query, List<Output> outputs, int position) {
+    Rel converted(BoundStatement.Select query, List<Output> outputs, int position) {
         boolean isProject = query.rel() instanceof Rel.Project;
         List<Scalar> columns = new ArrayList<>();
         boolean isChanged = false;

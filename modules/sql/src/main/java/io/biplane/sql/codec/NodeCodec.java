@@ -122,6 +122,24 @@ final class NodeCodec {
                     (window, out) ->
                             out.node(window.input()).list(window.calls(), ScalarCodec::write),
                     in -> new PlanNode.Window(in.node(), in.list(ScalarCodec::windowCall))),
+            form(
+                    30,
+                    PlanNode.Recursion.class,
+                    (recursion, out) -> out.number(recursion.id())
+                            .node(recursion.initial())
+                            .node(recursion.step())
+                            .flag(recursion.isAll()),
+                    in -> new PlanNode.Recursion(in.number(), in.node(), in.node(), in.flag())),
+            form(
+                    31,
+                    PlanNode.WorkScan.class,
+                    (scan, out) -> out.number(scan.id()),
+                    in -> new PlanNode.WorkScan(in.number())),
+            form(
+                    32,
+                    PlanNode.Once.class,
+                    (once, out) -> out.node(once.input()),
+                    in -> new PlanNode.Once(in.node())),
             form(18, PlanNode.Join.class, NodeCodec::write, NodeCodec::join),
             form(
                     19,

@@ -130,6 +130,19 @@ final class RelCodec {
                             new Rel.SetCall(ScalarCodec.setFunction(in), in.scalars()),
                             in.flag())),
             form(
+                    30,
+                    Rel.Recursion.class,
+                    (recursion, out) -> out.number(recursion.id())
+                            .rel(recursion.initial())
+                            .rel(recursion.step())
+                            .flag(recursion.isAll()),
+                    in -> new Rel.Recursion(in.number(), in.rel(), in.rel(), in.flag())),
+            form(
+                    31,
+                    Rel.Once.class,
+                    (once, out) -> out.rel(once.input()),
+                    in -> new Rel.Once(in.rel())),
+            form(
                     16,
                     Rel.Window.class,
                     (window, out) ->

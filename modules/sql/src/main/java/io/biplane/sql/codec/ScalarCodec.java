@@ -2,6 +2,7 @@ package io.biplane.sql.codec;
 
 import static io.biplane.sql.codec.Forms.form;
 
+import io.biplane.sql.ast.WindowFrame;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Aggregate;
 import io.biplane.sql.scalar.Scalar;
@@ -122,7 +123,16 @@ final class ScalarCodec {
                         (key, to) -> to.scalar(key.scalar())
                                 .flag(key.isDescending())
                                 .flag(key.isNullsFirst()))
-                .type(call.type());
+                .constant(call.frame().units());
+        for (WindowFrame.Bound<Scalar> bound :
+                List.of(call.frame().start(), call.frame().end())) {
+            out.constant(bound.side()).maybeScalar(bound.offset());
+        }
+        out.constant(call.frame().exclusion()).type(call.type());
+    }
+
+    private static WindowFrame.Bound<Scalar> bound(PlanReader in) {
+        return new WindowFrame.Bound<>(in.constant(WindowFrame.Side.values()), in.maybeScalar());
     }
 
     static Scalar.WindowCall windowCall(PlanReader in) {
@@ -131,6 +141,11 @@ final class ScalarCodec {
                 in.scalars(),
                 in.scalars(),
                 in.list(from -> new Scalar.WindowOrder(from.scalar(), from.flag(), from.flag())),
+                new WindowFrame<>(
+                        in.constant(WindowFrame.Units.values()),
+                        bound(in),
+                        bound(in),
+                        in.constant(WindowFrame.Exclusion.values())),
                 in.type());
     }
 

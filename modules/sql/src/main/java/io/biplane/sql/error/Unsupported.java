@@ -8,15 +8,17 @@ import java.util.Locale;
  * {@code io.biplane.sql.parse}.
  */
 public enum Unsupported {
-    WITH_RECURSIVE("WITH RECURSIVE", "Use generate_series, or ask once for each level."),
+    LATER_COMMON_TABLE(
+            "a reference to a later WITH query", "Define each query before those that read it."),
+    ORDERED_RECURSION(
+            "ORDER BY or LIMIT in a recursive query", "Put it on the query that reads the result."),
     CHANGE_IN_WITH("a change within WITH", "Make the change first, in the same transaction."),
     WITH_BEFORE_CHANGE("WITH before a change", "Write the query where its table is read."),
-    FULL_JOIN(
-            "FULL JOIN",
-            "Write LEFT JOIN and add the other table's rows without a match by UNION ALL."),
-    RIGHT_JOIN("RIGHT JOIN", "Exchange the tables and write LEFT JOIN."),
-    OTHER_WINDOW_FUNCTION(
-            "this function with OVER", "Compute it in a subquery, or group by what it needs."),
+    FULL_JOIN_SUBQUERY(
+            "a subquery in the condition of FULL JOIN", "Compute it as a column of one side."),
+    WINDOW_AGGREGATE("%s in an aggregate with OVER", "Apply it in a subquery in FROM."),
+    WITH_TIES("WITH TIES", "Filter on rank() OVER (ORDER BY ...) in a subquery."),
+    CURSOR_OPTION("a %s cursor", "Leave the option out: cursors move forward and return text."),
     SUBQUERY_HERE("a subquery here", "Run the query first and pass its result as a value."),
     OUTER_AGGREGATE(
             "an aggregate of an outer query's columns",

@@ -70,6 +70,11 @@ public final class StatementBounds {
         return nanos == 0 ? Promise.ready(true) : cancellation.orCancelled(yielding.sleep(nanos));
     }
 
+    /** An account for rows that outlast their statement. */
+    public HeldRows heldBySession() {
+        return new HeldRows(session);
+    }
+
     public Cancellation cancellation() {
         return cancellation;
     }

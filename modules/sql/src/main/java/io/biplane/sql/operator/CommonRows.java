@@ -30,6 +30,13 @@ final class CommonRows {
         return new CommonRows(newId, newDefinition, this);
     }
 
+    /** The same for rows that are there, and whose memory is counted already. */
+    CommonRows with(int newId, List<Object[]> known) {
+        CommonRows more = new CommonRows(newId, NONE.definition, this);
+        more.rows = Optional.of(Promise.ready(known));
+        return more;
+    }
+
     /** All rows of {@code wanted}, read when they are asked for first and kept from then on. */
     Promise<List<Object[]>> rows(int wanted, HeldRows held) {
         CommonRows found = this;

@@ -20,9 +20,15 @@ import java.util.Optional;
  *
  * @param reach how far the run may go
  * @param commonRows what WITH has defined around here
+ * @param kept the rows that the run computes once
  */
 public record ExecContext(
-        KvTransaction transaction, EvalContext eval, Run run, Reach reach, CommonRows commonRows) {
+        KvTransaction transaction,
+        EvalContext eval,
+        Run run,
+        Reach reach,
+        CommonRows commonRows,
+        KeptRows kept) {
     /**
      * What is the same for all parts of a run.
      *
@@ -36,7 +42,7 @@ public record ExecContext(
 
     /** A run outside any WITH. */
     public ExecContext(KvTransaction transaction, EvalContext eval, Run run, Reach reach) {
-        this(transaction, eval, run, reach, CommonRows.NONE);
+        this(transaction, eval, run, reach, CommonRows.NONE, new KeptRows());
     }
 
     /** A run that nobody looks into. */
@@ -97,15 +103,15 @@ public record ExecContext(
     }
 
     ExecContext with(KvTransaction reads, Reach how) {
-        return new ExecContext(reads, eval, run, how, commonRows);
+        return new ExecContext(reads, eval, run, how, commonRows, kept);
     }
 
     /** For the right side of an Apply. */
     ExecContext with(Object[] arguments) {
-        return new ExecContext(transaction, eval.with(arguments), run, reach, commonRows);
+        return new ExecContext(transaction, eval.with(arguments), run, reach, commonRows, kept);
     }
 
     ExecContext with(CommonRows more) {
-        return new ExecContext(transaction, eval, run, reach, more);
+        return new ExecContext(transaction, eval, run, reach, more, kept);
     }
 }

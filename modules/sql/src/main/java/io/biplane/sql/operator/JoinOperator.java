@@ -7,19 +7,24 @@ import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.relation.Rel.JoinKind;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
+import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.Null;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Joins: holds the right side, by hash of the equal keys if there are any, and lets the left side
- * stream past, so the output has the order of the left side. A batch that matches much is joined
- * piece by piece, as long as the statement's time slice lasts. State: the held rows once they are
- * there, and what is left of a batch of the left side.
+ * stream past, so the output has the order of the left side. A full join ends with the right rows
+ * that found no match. A batch that matches much is joined piece by piece, as long as the
+ * statement's time slice lasts. State: the held rows once they are there, and what is left of a
+ * batch of the left side.
  */
 final class JoinOperator implements Operator {
     private final PlanNode.Join plan;
@@ -30,6 +35,11 @@ final class JoinOperator implements Operator {
     private final HeldRows heldOutput;
     private final Optional<Evaluator> condition;
     private final TimeSlice slice;
+    private final ExecContext run;
+
+    /** Of a full join: the right rows that have a match, by identity. */
+    private final IdentityHashMap<Object[], Boolean> matched = new IdentityHashMap<>(0);
+
     private Optional<Held> held = Optional.empty();
     private RowBatch begun = new RowBatch(List.of(), false);
 
@@ -39,7 +49,7 @@ final class JoinOperator implements Operator {
      * @param byKey rows whose keys are not NULL
      * @param withoutKey the others, which match nothing or, in a null-aware join, everything
      */
-    private record Held(
+    record Held(
             LinkedHashMap<List<Object>, List<Object[]>> byKey,
             List<Object[]> withoutKey,
             List<Object[]> all) {}
@@ -48,6 +58,7 @@ final class JoinOperator implements Operator {
         this.plan = plan;
         this.left = left;
         this.right = right;
+        this.run = context;
         this.context = context.eval();
         this.heldRight = context.heldRows();
         this.heldOutput = context.heldRows();
@@ -63,8 +74,14 @@ final class JoinOperator implements Operator {
         if (held.isPresent()) {
             return left.next().map(this::begin);
         }
-        return right.drain(heldRight).flatMap(rows -> {
-            hold(rows);
+        Promise<Held> hashed = plan.right().input() instanceof PlanNode.Once once
+                        && plan.right().keys().stream()
+                                .noneMatch(
+                                        key -> Scalars.any(key, Scalar.Argument.class::isInstance))
+                ? run.kept().table(once, run, this::hash)
+                : right.drain(heldRight).map(this::hash);
+        return hashed.flatMap(table -> {
+            held = Optional.of(table);
             return left.next().map(this::begin);
         });
     }
@@ -84,6 +101,10 @@ final class JoinOperator implements Operator {
 
     /** From now on, {@code rows} are the right side. */
     void hold(List<Object[]> rows) {
+        held = Optional.of(hash(rows));
+    }
+
+    private Held hash(List<Object[]> rows) {
         Evaluator[] keys = context.evaluators(plan.right().keys());
         LinkedHashMap<List<Object>, List<Object[]>> table = new LinkedHashMap<>();
         List<Object[]> withoutKey = new ArrayList<>();
@@ -96,7 +117,7 @@ final class JoinOperator implements Operator {
                 withoutKey.add(row);
             }
         }
-        held = Optional.of(new Held(table, withoutKey, rows));
+        return new Held(table, withoutKey, rows);
     }
 
     /** The matches of {@code batch} with the rows that are held. */
@@ -121,7 +142,23 @@ final class JoinOperator implements Operator {
         return count;
     }
 
+    private void addUnmatched(List<Object[]> joined) {
+        int leftWidth = plan.left().width();
+        for (Object[] row : held.orElseThrow().all()) {
+            if (!matched.containsKey(row)) {
+                Object[] both = new Object[leftWidth + row.length];
+                Arrays.fill(both, 0, leftWidth, Null.NULL);
+                System.arraycopy(row, 0, both, leftWidth, row.length);
+                heldOutput.add(both);
+                joined.add(both);
+            }
+        }
+    }
+
     private RowBatch finished(List<Object[]> joined, boolean isLast) {
+        if (isLast && plan.kind() == JoinKind.FULL) {
+            addUnmatched(joined);
+        }
         heldOutput.release();
         if (isLast) {
             heldRight.release();
@@ -138,9 +175,20 @@ final class JoinOperator implements Operator {
         if (right.withoutKey().isEmpty()) {
             return equal;
         }
-        List<Object[]> both = new ArrayList<>(equal);
-        both.addAll(right.withoutKey());
-        return both;
+        // A view, because a semi or anti join stops at the first match.
+        return new AbstractList<>() {
+            @Override
+            public Object[] get(int index) {
+                return index < equal.size()
+                        ? equal.get(index)
+                        : right.withoutKey().get(index - equal.size());
+            }
+
+            @Override
+            public int size() {
+                return equal.size() + right.withoutKey().size();
+            }
+        };
     }
 
     private void joinRow(Object[] row, List<Object[]> candidates, List<Object[]> joined) {
@@ -153,6 +201,9 @@ final class JoinOperator implements Operator {
                 if (!plan.kind().isWide()) {
                     break;
                 }
+                if (plan.kind() == JoinKind.FULL) {
+                    matched.put(candidate, true);
+                }
                 joined.add(both);
             }
         }
@@ -160,7 +211,7 @@ final class JoinOperator implements Operator {
             if (hasMatch == (plan.kind() == JoinKind.SEMI)) {
                 joined.add(row);
             }
-        } else if (!hasMatch && plan.kind() == JoinKind.LEFT) {
+        } else if (!hasMatch && (plan.kind() == JoinKind.LEFT || plan.kind() == JoinKind.FULL)) {
             joined.add(wide(row));
         }
     }

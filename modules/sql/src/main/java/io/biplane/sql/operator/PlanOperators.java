@@ -147,14 +147,27 @@ final class PlanOperators {
             return of(with.body(), context.with(more));
         }
         if (node instanceof PlanNode.WithScan scan) {
-            return () -> context.commonRows()
-                    .rows(scan.id(), context.heldRows())
-                    .map(rows -> new RowBatch(rows, true));
+            return commonRows(scan.id(), context);
+        }
+        if (node instanceof PlanNode.WorkScan scan) {
+            return commonRows(scan.id(), context);
+        }
+        if (node instanceof PlanNode.Recursion recursion) {
+            return new RecursionOperator(recursion, context);
+        }
+        if (node instanceof PlanNode.Once once) {
+            return () -> context.kept().rows(once, context).map(rows -> new RowBatch(rows, true));
         }
         if (node instanceof PlanNode.Apply apply) {
             return new ApplyOperator(apply, of(apply.left(), context), context);
         }
         throw new InvariantViolation("no operator for " + node);
+    }
+
+    private static Operator commonRows(int id, ExecContext context) {
+        return () -> context.commonRows()
+                .rows(id, context.heldRows())
+                .map(rows -> new RowBatch(rows, true));
     }
 
     private static Operator systemScan(PlanNode.SystemScan scan, EvalContext context) {

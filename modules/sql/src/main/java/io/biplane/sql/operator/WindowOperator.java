@@ -2,6 +2,7 @@ package io.biplane.sql.operator;
 
 import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.operator.WindowPartition.Entry;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
@@ -16,18 +17,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Computes window functions over all rows of its input, which keep their order. A frame is the
- * usual one: from the partition's first row to the last one that is equal in order. Source:
- * PostgreSQL 15 manual §4.2.8, §9.22.
+ * Computes window functions over all rows of its input, which keep their order. Each call sorts the
+ * rows, and {@link WindowPartition} computes its results.
  */
 final class WindowOperator implements Operator {
     private final Operator input;
     private final PlanNode.Window window;
     private final EvalContext context;
     private final HeldRows held;
-
-    /** One row as a call sees it: its place in the input, and the call's keys and argument. */
-    private record Entry(int place, Object[] partition, Object[] order, Object argument) {}
 
     WindowOperator(Operator input, PlanNode.Window window, ExecContext context) {
         this.input = input;
@@ -39,7 +36,6 @@ final class WindowOperator implements Operator {
     @Override
     public Promise<RowBatch> next() {
         return input.drain(held).map(rows -> {
-            held.release();
             List<Object[]> wide = new ArrayList<>(rows.size());
             int width = rows.isEmpty() ? 0 : rows.get(0).length;
             for (Object[] row : rows) {
@@ -48,6 +44,7 @@ final class WindowOperator implements Operator {
             for (int i = 0; i < window.calls().size(); i++) {
                 compute(window.calls().get(i), rows, wide, width + i);
             }
+            held.release();
             return new RowBatch(wide, true);
         });
     }
@@ -55,7 +52,7 @@ final class WindowOperator implements Operator {
     private void compute(
             Scalar.WindowCall call, List<Object[]> rows, List<Object[]> wide, int column) {
         Evaluator[] partition = context.evaluators(call.partition());
-        Evaluator[] arguments = context.evaluators(call.arguments());
+
         Evaluator[] order = call.order().stream()
                 .map(key -> context.evaluator(key.scalar()))
                 .toArray(Evaluator[]::new);
@@ -66,7 +63,7 @@ final class WindowOperator implements Operator {
                     i,
                     PlanOperators.evaluate(partition, row, context),
                     PlanOperators.evaluate(order, row, context),
-                    arguments.length == 0 ? Null.NULL : arguments[0].evaluate(row, context)));
+                    row));
         }
         Comparator<Entry> byPartition = byPartition(call);
         Comparator<Entry> byOrder = byOrder(call);
@@ -78,7 +75,7 @@ final class WindowOperator implements Operator {
                 end++;
             }
             List<Entry> part = entries.subList(start, end);
-            Object[] results = results(call.name(), part, byOrder);
+            Object[] results = new WindowPartition(call, part, byOrder, context).results(held);
             for (int i = 0; i < part.size(); i++) {
                 wide.get(part.get(i).place())[column] = results[i];
             }
@@ -116,37 +113,5 @@ final class WindowOperator implements Operator {
             return a == b ? 0 : (a == Null.NULL) == isNullLow ? -1 : 1;
         }
         return Datums.compare(kind, a, b);
-    }
-
-    /** What the function called {@code name} gives for each row of a partition, in order. */
-    private static Object[] results(String name, List<Entry> part, Comparator<Entry> order) {
-        Object[] results = new Object[part.size()];
-        long rank = 0;
-        long denseRank = 0;
-        int peersEnd = 0;
-        for (int i = 0; i < results.length; i++) {
-            if (i == peersEnd) {
-                rank = i + 1L;
-                denseRank++;
-                while (peersEnd < results.length
-                        && order.compare(part.get(i), part.get(peersEnd)) == 0) {
-                    peersEnd++;
-                }
-            }
-            results[i] = switch (name) {
-                case "row_number" -> i + 1L;
-                case "rank" -> rank;
-                case "dense_rank" -> denseRank;
-                case "lag" -> argument(part, i - 1);
-                case "lead" -> argument(part, i + 1);
-                case "first_value" -> argument(part, 0);
-                default -> argument(part, peersEnd - 1);
-            };
-        }
-        return results;
-    }
-
-    private static Object argument(List<Entry> part, int index) {
-        return index < 0 || index >= part.size() ? Null.NULL : part.get(index).argument();
     }
 }

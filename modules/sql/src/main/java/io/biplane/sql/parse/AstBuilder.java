@@ -147,6 +147,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.PrepareContext prepare) {
             return prepare(prepare);
         }
+        if (kind instanceof BiplaneSqlParser.CursorStatementContext cursor) {
+            return CursorSyntax.build(cursor, exprs);
+        }
         if (kind instanceof BiplaneSqlParser.ExplainContext explain) {
             return explain(explain);
         }

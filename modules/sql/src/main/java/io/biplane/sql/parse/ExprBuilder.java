@@ -290,10 +290,14 @@ final class ExprBuilder {
         Expr whole = called.orderItem().isEmpty() && filter.isEmpty()
                 ? call
                 : new Expr.Aggregated(call, queries.sorts(called.orderItem()), filter);
-        BiplaneSqlParser.WindowContext window = context.window();
-        return window == null
-                ? whole
-                : new Expr.Windowed(whole, exprs(window.expr()), queries.sorts(window.orderItem()));
+        if (context.OVER() != null) {
+            return new WindowBuilder(this).over(whole, context);
+        }
+        boolean isRow = called.functionName().getText().equalsIgnoreCase("row")
+                && whole instanceof Expr.FunctionCall
+                && !call.isStar()
+                && !call.isDistinct();
+        return isRow ? new Expr.Row(call.arguments(), call.position()) : whole;
     }
 
     /** A call in FROM, where no ORDER BY belongs into the parentheses. */

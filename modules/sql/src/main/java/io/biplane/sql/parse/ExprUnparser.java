@@ -118,7 +118,8 @@ final class ExprUnparser {
             String partition = windowed.partition().isEmpty()
                     ? ""
                     : "PARTITION BY " + Unparser.list(windowed.partition(), ExprUnparser::unparse);
-            return unparse(windowed.call()) + " OVER (" + partition + order(windowed.order()) + ")";
+            return unparse(windowed.call()) + " OVER (" + partition + order(windowed.order())
+                    + windowed.frame().text(ExprUnparser::unparse) + ")";
         }
         if (expr instanceof Expr.Case choice) {
             return choice(choice);
@@ -127,7 +128,8 @@ final class ExprUnparser {
             return "ARRAY[" + Unparser.list(array.elements(), ExprUnparser::unparse) + "]";
         }
         if (expr instanceof Expr.Row row) {
-            return "(" + Unparser.list(row.items(), ExprUnparser::unparse) + ")";
+            return (row.items().size() < 2 ? "ROW(" : "(")
+                    + Unparser.list(row.items(), ExprUnparser::unparse) + ")";
         }
         if (expr instanceof Expr.Subscript subscript) {
             return "(" + unparse(subscript.array()) + ")[" + unparse(subscript.index()) + "]";

@@ -20,6 +20,7 @@ import org.antlr.v4.runtime.tree.TerminalNode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -75,20 +76,23 @@ final class QueryBuilder {
     }
 
     private List<Query.CommonTable> with(BiplaneSqlParser.WithClauseContext context) {
-        if (context.RECURSIVE() != null) {
-            throw Unsupported.WITH_RECURSIVE.at(Names.position(context)).toException();
-        }
+
         List<Query.CommonTable> tables = new ArrayList<>();
         for (BiplaneSqlParser.CommonTableContext table : context.commonTable()) {
-            if (table.select() == null) {
-                throw Unsupported.CHANGE_IN_WITH.at(Names.position(table)).toException();
-            }
-            tables.add(new Query.CommonTable(
-                    Names.name(table.name()),
-                    columns(table.aliasColumns()),
-                    select(table.select())));
+            tables.add(commonTable(table, context.RECURSIVE() != null));
         }
         return tables;
+    }
+
+    Query.CommonTable commonTable(BiplaneSqlParser.CommonTableContext table, boolean isRecursive) {
+        if (table.select() == null) {
+            throw Unsupported.CHANGE_IN_WITH.at(Names.position(table)).toException();
+        }
+        return new Query.CommonTable(
+                Names.name(table.name()),
+                columns(table.aliasColumns()),
+                select(table.select()),
+                isRecursive);
     }
 
     private static List<Query.Name> columns(BiplaneSqlParser.AliasColumnsContext context) {
@@ -183,8 +187,15 @@ final class QueryBuilder {
         Optional<Expr> having = context.having() == null
                 ? Optional.empty()
                 : Optional.of(exprs.expr(context.having().expr()));
+        new WindowBuilder(exprs).check(context.namedWindow());
+        List<Expr> distinctOn = context.distinctOn() == null
+                ? List.of()
+                : exprs.exprs(context.distinctOn().expr());
         return new Query.Block(
-                new Query.Projection(context.DISTINCT() != null, items(context.selectItem())),
+                new Query.Projection(
+                        context.DISTINCT() != null && distinctOn.isEmpty(),
+                        distinctOn,
+                        items(context.selectItem())),
                 from,
                 AsOfClauses.of(context, exprs),
                 where(context.where()),
@@ -311,22 +322,18 @@ final class QueryBuilder {
         if (part.CROSS() != null) {
             return join(JoinKind.CROSS, left, right);
         }
-        BiplaneSqlParser.JoinKindContext kind = part.joinKind();
-        if (kind != null && kind.FULL() != null) {
-            throw Unsupported.FULL_JOIN.at(Names.position(kind)).toException();
-        }
-        if (kind != null && kind.RIGHT() != null) {
-            throw Unsupported.RIGHT_JOIN.at(Names.position(kind)).toException();
-        }
-        JoinKind join = kind != null && kind.LEFT() != null ? JoinKind.LEFT : JoinKind.INNER;
+        JoinKind join = part.joinKind() == null
+                ? JoinKind.INNER
+                : JoinKind.valueOf(part.joinKind().getStart().getText().toUpperCase(Locale.ROOT));
         List<Query.Name> using = part.nameList() == null
                 ? List.of()
                 : Names.names(part.nameList().name());
-        return new Query.Join(join, left, right, exprs.optional(part.expr()), using);
+        return new Query.Join(
+                join, left, right, exprs.optional(part.expr()), using, part.NATURAL() != null);
     }
 
     private static Source join(JoinKind kind, Source left, Source right) {
-        return new Query.Join(kind, left, right, Optional.empty(), List.of());
+        return new Query.Join(kind, left, right, Optional.empty(), List.of(), false);
     }
 
     Optional<Expr> where(BiplaneSqlParser.WhereContext context) {
@@ -347,17 +354,32 @@ final class QueryBuilder {
         Optional<Expr> limit = Optional.empty();
         Optional<Expr> offset = Optional.empty();
         for (BiplaneSqlParser.LimitPartContext part : context.limitPart()) {
-            boolean isLimit = part.LIMIT() != null;
+            boolean isLimit = part.OFFSET() == null;
             if (isLimit ? limit.isPresent() : offset.isPresent()) {
                 throw twice(isLimit ? "LIMIT" : "OFFSET", part);
             }
             if (isLimit) {
-                limit = exprs.optional(part.expr());
+                limit = part.FETCH() == null
+                        ? exprs.optional(part.expr())
+                        : Optional.of(fetched(part));
             } else {
                 offset = exprs.optional(part.expr());
             }
         }
         return new Ordering(sorts(context.orderItem()), limit, offset);
+    }
+
+    /** The count of {@code FETCH FIRST n ROWS ONLY}, 1 if it is left out. */
+    private Expr fetched(BiplaneSqlParser.LimitPartContext part) {
+        if (part.next != null) {
+            RangeBuilder.expect("next", part.next);
+        }
+        if (part.ties != null) {
+            RangeBuilder.expect("ties", part.ties);
+            throw Unsupported.WITH_TIES.at(Names.position(part.ties)).toException();
+        }
+        return exprs.optional(part.expr())
+                .orElse(new Expr.IntegerLiteral("1", Names.position(part)));
     }
 
     /** A value of VALUES or SET. */

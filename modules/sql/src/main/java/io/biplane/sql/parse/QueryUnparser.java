@@ -16,7 +16,10 @@ final class QueryUnparser {
     static String unparse(Statement.Select select) {
         StringBuilder text = new StringBuilder();
         if (!select.with().isEmpty()) {
-            text.append("WITH ")
+            text.append(
+                            select.with().stream().anyMatch(Query.CommonTable::isRecursive)
+                                    ? "WITH RECURSIVE "
+                                    : "WITH ")
                     .append(Unparser.list(select.with(), QueryUnparser::commonTable))
                     .append(" ");
         }
@@ -61,6 +64,11 @@ final class QueryUnparser {
     private static String block(Query.Block block) {
         StringBuilder text = new StringBuilder("SELECT ");
         text.append(block.projection().isDistinct() ? "DISTINCT " : "");
+        if (!block.projection().distinctOn().isEmpty()) {
+            text.append("DISTINCT ON (")
+                    .append(Unparser.list(block.projection().distinctOn(), ExprUnparser::unparse))
+                    .append(") ");
+        }
         text.append(Unparser.list(block.projection().items(), QueryUnparser::item));
         block.from().ifPresent(from -> text.append(" FROM ").append(source(from)));
         text.append(Unparser.clause(" AS OF SYSTEM TIME ", block.asOf()));
@@ -109,11 +117,8 @@ final class QueryUnparser {
         if (join.right() instanceof Query.Join) {
             right = "(" + right + ")";
         }
-        String kind = switch (join.kind()) {
-            case CROSS -> " CROSS JOIN ";
-            case INNER -> " JOIN ";
-            case LEFT -> " LEFT JOIN ";
-        };
+        String kind = (join.isNatural() ? " NATURAL" : "")
+                + (join.kind() == Query.JoinKind.INNER ? "" : " " + join.kind()) + " JOIN ";
         String condition = Unparser.clause(" ON ", join.on());
         if (!join.using().isEmpty()) {
             condition = " USING " + Unparser.names(join.using());

@@ -41,7 +41,8 @@ public final class SqlParser {
         tokens.fill();
         NestingLimit.check(tokens.getTokens());
         String fingerprint = fingerprint(tokens.getTokens());
-        // Not in the grammar: as keywords, CLOSE and the others would stop being bare aliases.
+        // Not in the grammar: as keywords, UNLISTEN and AUTHORIZATION would stop being bare
+        // aliases.
         for (Statement.PoolReset reset : Statement.PoolReset.values()) {
             if (reset.text().equalsIgnoreCase(fingerprint)) {
                 return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint, List.of());

@@ -249,6 +249,9 @@ public final class Unparser {
             return "DEALLOCATE "
                     + deallocate.name().map(name -> name(name.text())).orElse("ALL");
         }
+        if (session instanceof Statement.OnCursor cursor) {
+            return CursorSyntax.unparse(cursor);
+        }
         if (session instanceof Statement.PoolReset reset) {
             return reset.text();
         }

@@ -63,11 +63,6 @@ final class UnsupportedStatements {
                     "Write rows by INSERT with several VALUES, and read them by SELECT.",
                     "export",
                     "import"),
-            new Group(
-                    "Read page by page: WHERE key > the last one, ORDER BY key and LIMIT.",
-                    "close",
-                    "declare",
-                    "fetch"),
             new Group("Create an ordinary index.", "create inverted"),
             new Group(
                     "Use STRING, and check values in the application.", "create type", "drop type"),

@@ -18,6 +18,12 @@ public interface SessionFacts {
     /** Those with a name, ordered by it. */
     List<Prepared> preparedStatements();
 
+    /** An open cursor; {@code createdMicros} counts from 1970-01-01 UTC. */
+    record Cursor(String name, String sql, boolean isHeld, long createdMicros) {}
+
+    /** In the order they were declared. */
+    List<Cursor> openCursors();
+
     /** Microseconds since 1970-01-01 UTC. */
     long nowMicros();
 

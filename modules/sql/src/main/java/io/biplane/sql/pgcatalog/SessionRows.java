@@ -1,5 +1,6 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.time.Interval;
 
 import java.time.Instant;
@@ -20,6 +21,20 @@ final class SessionRows {
         out.columns("name", "statement", "parameter_types");
         for (SessionFacts.Prepared prepared : catalog.facts().preparedStatements()) {
             out.row(prepared.name(), prepared.sql(), prepared.types());
+        }
+    }
+
+    static void cursors(SystemCatalog catalog, RowWriter out) {
+        out.columns(
+                "name", "statement", "is_holdable", "is_binary", "is_scrollable", "creation_time");
+        for (SessionFacts.Cursor cursor : catalog.facts().openCursors()) {
+            out.row(
+                    cursor.name(),
+                    cursor.sql(),
+                    cursor.isHeld(),
+                    false,
+                    false,
+                    cursor.createdMicros() - TimestampText.EPOCH_MICROS);
         }
     }
 

@@ -47,6 +47,7 @@ public final class SystemCatalog implements CatalogNames {
         SOURCES.put(pg + "pg_user", new Source(false, Roles::users));
         SOURCES.put(
                 pg + "pg_prepared_statements", new Source(false, SessionRows::preparedStatements));
+        SOURCES.put(pg + "pg_cursors", new Source(false, SessionRows::cursors));
         SOURCES.put(pg + "pg_settings", new Source(false, ServerRows::settings));
         SOURCES.put(pg + "pg_timezone_names", new Source(false, SessionRows::timeZones));
         same(pg + "pg_am", ServerRows::accessMethods);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -24,7 +25,7 @@ final class ApplyPlanner {
         this.counted = counted;
     }
 
-    PlanNode plan(Rel.Apply apply, List<Scalar> where) {
+    PlanNode plan(Rel.Apply apply, Supplier<PlanNode> right, List<Scalar> where) {
         int leftWidth = apply.passing().leftWidth();
         List<Scalar> below = new ArrayList<>();
         List<Scalar> after = new ArrayList<>();
@@ -39,7 +40,7 @@ final class ApplyPlanner {
                 apply.kind(),
                 planner.apply(apply.left(), below),
                 new PlanNode.Side(
-                        planner.apply(apply.right(), List.of()),
+                        right.get(),
                         Rels.types(apply.right()).size(),
                         apply.passing().arguments().stream().map(counted).toList()),
                 new PlanNode.When(conjunction(guards), conjunction(conditions)),

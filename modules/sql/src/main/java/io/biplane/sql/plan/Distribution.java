@@ -122,6 +122,9 @@ public record Distribution(Advice advice, List<Fragment> fragments) {
 
     /** Without what runs again and again, with arguments that no flow knows. */
     private static List<PlanNode> inputs(PlanNode node) {
+        if (node instanceof PlanNode.Recursion recursion) {
+            return List.of(recursion.initial());
+        }
         return node instanceof PlanNode.Apply apply
                 ? List.of(apply.left())
                 : PlanNodes.inputs(node);

@@ -196,6 +196,15 @@ public final class Explain {
             node(with.body(), depth + 1);
         } else if (node instanceof PlanNode.WithScan scan) {
             add(depth, "scan with " + scan.id());
+        } else if (node instanceof PlanNode.Recursion recursion) {
+            add(depth, "recursive union" + (recursion.isAll() ? " all " : " ") + recursion.id());
+            node(recursion.initial(), depth + 1);
+            node(recursion.step(), depth + 1);
+        } else if (node instanceof PlanNode.WorkScan scan) {
+            add(depth, "scan working table " + scan.id());
+        } else if (node instanceof PlanNode.Once once) {
+            add(depth, "once");
+            node(once.input(), depth + 1);
         } else if (node instanceof PlanNode.Apply apply) {
             apply(apply, depth);
         } else {

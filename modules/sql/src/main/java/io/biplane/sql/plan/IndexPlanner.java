@@ -73,6 +73,13 @@ final class IndexPlanner {
         return counted(best.node());
     }
 
+    /** The keys that {@link #plan} would read. */
+    KeyConstraint constraint(List<Scalar> conditions) {
+        PlanNode node = plan(conditions, Required.NOTHING);
+        return ((PlanNode.Scan) (node instanceof PlanNode.IndexJoin join ? join.input() : node))
+                .constraint();
+    }
+
     /** @param known conditions that all entries satisfy */
     private Choice secondary(
             StoredIndex index, List<Scalar> conditions, List<Scalar> known, Required required) {

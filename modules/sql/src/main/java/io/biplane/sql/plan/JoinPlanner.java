@@ -13,13 +13,16 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Plans one join: sorts the conditions by the side they are about. A condition of WHERE may not
- * move to the right of a left join, a condition of ON not to its left; an anti join's neither.
+ * move to the right of a left join, a condition of ON not to its left; an anti join's neither. No
+ * condition moves into a side of a full join.
  */
 final class JoinPlanner {
     private final BiFunction<Rel, List<Scalar>, PlanNode> planner;
+    private final BiFunction<Rel, List<Scalar>, PlanNode> rightPlanner;
     private final UnaryOperator<Scalar> counted;
     private final List<Scalar> leftOnly = new ArrayList<>();
     private final List<Scalar> rightOnly = new ArrayList<>();
@@ -31,8 +34,10 @@ final class JoinPlanner {
 
     JoinPlanner(
             BiFunction<Rel, List<Scalar>, PlanNode> planner,
+            BiFunction<Rel, List<Scalar>, PlanNode> rightPlanner,
             UnaryOperator<Scalar> counted,
             boolean usesHash) {
+        this.rightPlanner = rightPlanner;
         this.usesHash = usesHash;
         this.planner = planner;
         this.counted = counted;
@@ -44,10 +49,16 @@ final class JoinPlanner {
         List<Scalar> on = join.on().map(Scalars::conjuncts).orElse(List.of());
         List<Scalar> after = new ArrayList<>();
         for (Scalar condition : on) {
-            placeOn(condition, leftWidth, isLeftJoin);
+            if (join.kind() != JoinKind.FULL) {
+                placeOn(condition, leftWidth, isLeftJoin);
+            } else if (!placeEquality(condition, leftWidth)) {
+                both.add(condition);
+            }
         }
         for (Scalar condition : where) {
-            if (!isLeftJoin) {
+            if (join.kind() == JoinKind.FULL) {
+                after.add(condition);
+            } else if (!isLeftJoin) {
                 placeOn(condition, leftWidth, false);
             } else if (uses(condition, index -> index >= leftWidth)) {
                 after.add(condition);
@@ -55,7 +66,7 @@ final class JoinPlanner {
                 leftOnly.add(condition);
             }
         }
-        if (join.kind() == JoinKind.ANTI && leftKeys.isEmpty()) {
+        if ((join.kind() == JoinKind.ANTI || join.kind() == JoinKind.INNER) && leftKeys.isEmpty()) {
             isNullAware =
                     both.stream().anyMatch(condition -> placeNotDistinct(condition, leftWidth));
         }
@@ -68,7 +79,7 @@ final class JoinPlanner {
         PlanNode node = new PlanNode.Join(
                 join.kind(),
                 new PlanNode.Side(planner.apply(join.left(), leftOnly), leftWidth, leftKeys),
-                new PlanNode.Side(planner.apply(join.right(), shifted), rightWidth, rightKeys),
+                new PlanNode.Side(rightPlanner.apply(join.right(), shifted), rightWidth, rightKeys),
                 condition,
                 isNullAware);
         return after.isEmpty()
@@ -93,13 +104,31 @@ final class JoinPlanner {
      * The condition itself stays: it is tried on what the keys find.
      */
     private boolean placeNotDistinct(Scalar condition, int leftWidth) {
-        return inner(condition, Operators.NOT)
-                .flatMap(test -> inner(test, Operators.IS_FALSE)
-                        .filter(comparison -> isComparison(comparison, "="))
-                        .or(() -> inner(test, Operators.IS_TRUE)
-                                .filter(comparison -> isComparison(comparison, "<>"))))
-                .map(comparison -> placeSides((Scalar.Call) comparison, leftWidth))
-                .orElse(false);
+        possiblyEqual(condition).forEach(comparison -> placeSides(comparison, leftWidth));
+        return !leftKeys.isEmpty();
+    }
+
+    /**
+     * The comparisons whose sides are equal or NULL where {@code condition} holds; several for
+     * rows.
+     */
+    static List<Scalar.Call> possiblyEqual(Scalar condition) {
+        Optional<Scalar> test = inner(condition, Operators.NOT);
+        return Stream.concat(
+                        test.flatMap(not -> inner(not, Operators.IS_FALSE)).stream()
+                                .flatMap(all -> Scalars.conjuncts(all).stream())
+                                .filter(part -> isComparison(part, "=")),
+                        test.flatMap(not -> inner(not, Operators.IS_TRUE)).stream()
+                                .flatMap(JoinPlanner::disjuncts)
+                                .filter(part -> isComparison(part, "<>")))
+                .map(Scalar.Call.class::cast)
+                .toList();
+    }
+
+    private static Stream<Scalar> disjuncts(Scalar scalar) {
+        return scalar instanceof Scalar.Or or
+                ? Stream.concat(disjuncts(or.left()), disjuncts(or.right()))
+                : Stream.of(scalar);
     }
 
     private static Optional<Scalar> inner(Scalar scalar, io.biplane.sql.scalar.Function function) {
@@ -108,7 +137,7 @@ final class JoinPlanner {
                 : Optional.empty();
     }
 
-    private static boolean isComparison(Scalar scalar, String operator) {
+    static boolean isComparison(Scalar scalar, String operator) {
         return scalar instanceof Scalar.Call call
                 && call.function().name().equals(operator)
                 && call.arguments().size() == 2;

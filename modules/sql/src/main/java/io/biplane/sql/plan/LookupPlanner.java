@@ -1,5 +1,6 @@
 package io.biplane.sql.plan;
 
+import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Scalar;
 
 import java.util.ArrayList;
@@ -20,7 +21,11 @@ final class LookupPlanner {
         }
         if (!(node instanceof PlanNode.Join join)
                 || join.isNullAware()
-                || !(join.right().input() instanceof PlanNode.Scan scan)
+                || join.kind() == Rel.JoinKind.FULL
+                || !((join.right().input() instanceof PlanNode.Once once
+                                ? once.input()
+                                : join.right().input())
+                        instanceof PlanNode.Scan scan)
                 || !isWhole(scan)
                 || !isNarrow(join.left().input())) {
             return node;
@@ -52,7 +57,9 @@ final class LookupPlanner {
         if (node instanceof PlanNode.Filter filter) {
             return isNarrow(filter.input());
         }
-        return node instanceof PlanNode.Take || node instanceof PlanNode.Values;
+        return node instanceof PlanNode.Take
+                || node instanceof PlanNode.Values
+                || node instanceof PlanNode.WorkScan;
     }
 
     /** For each key column of the scan, which key of the join is it; empty if one is none. */

@@ -50,6 +50,14 @@ final class OutputColumns {
         if (node instanceof PlanNode.WithScan scan) {
             return defined.getOrDefault(scan.id(), List.of());
         }
+        if (node instanceof PlanNode.Recursion recursion) {
+            List<String> columns = of(recursion.initial());
+            defined.put(recursion.id(), columns);
+            return columns;
+        }
+        if (node instanceof PlanNode.WorkScan scan) {
+            return defined.getOrDefault(scan.id(), List.of());
+        }
         return wider(node);
     }
 

@@ -93,6 +93,21 @@ public sealed interface PlanNode {
     record WithScan(int id) implements PlanNode {}
 
     /**
+     * Runs {@code step} on the previous round's rows until it returns none; UNION drops rows that
+     * came before.
+     */
+    record Recursion(int id, PlanNode initial, PlanNode step, boolean isAll) implements PlanNode {}
+
+    /** The rows of the previous round of the {@link Recursion} with this id. */
+    record WorkScan(int id) implements PlanNode {}
+
+    /**
+     * Runs its input once for the statement, and keeps the rows for each run of the {@link Apply}
+     * or {@link Recursion} above. As the right side of a {@link Join}, it keeps the hash table too.
+     */
+    record Once(PlanNode input) implements PlanNode {}
+
+    /**
      * Runs the right side for each left row.
      *
      * @param right its {@code keys} are the arguments, over left rows
@@ -120,8 +135,7 @@ public sealed interface PlanNode {
     /**
      * In memory: the right side is held, the left side streams past.
      *
-     * @param isNullAware the keys match as well when one of them is NULL, as NOT IN wants it; then
-     *     there is one key
+     * @param isNullAware the keys match as well when one of them is NULL, as NOT IN wants it
      */
     record Join(
             JoinKind kind, Side left, Side right, Optional<Scalar> condition, boolean isNullAware)

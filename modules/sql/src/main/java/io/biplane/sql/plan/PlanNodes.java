@@ -64,6 +64,12 @@ final class PlanNodes {
         if (node instanceof PlanNode.With with) {
             return List.of(with.definition(), with.body());
         }
+        if (node instanceof PlanNode.Recursion recursion) {
+            return List.of(recursion.initial(), recursion.step());
+        }
+        if (node instanceof PlanNode.Once once) {
+            return List.of(once.input());
+        }
         if (node instanceof PlanNode.Apply apply) {
             return List.of(apply.left(), apply.right().input());
         }

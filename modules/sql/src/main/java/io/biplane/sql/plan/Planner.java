@@ -22,15 +22,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Makes physical plans. One planner per statement; its only state is the count of its work. */
+/**
+ * Makes physical plans. One planner per statement; its state is the count of its work and its
+ * {@link Repetition}.
+ */
 public final class Planner {
     private static final EnumSet<RewriteRule> ALL_RULES = EnumSet.allOf(RewriteRule.class);
 
     private final Key tenantPrefix;
     private final Rewriter rewriter;
     private final Set<RewriteRule> rules;
+    private final Repetition repetition = new Repetition();
     private int nodeCount;
 
     private Planner(Key tenantPrefix, Set<RewriteRule> rules) {
@@ -127,24 +132,17 @@ public final class Planner {
             }
             return plan(filter.input(), all, required);
         }
+        if (reusesRows()) {
+            Optional<PlanNode> reused = reused(rel, conditions);
+            if (reused.isPresent()) {
+                return reused.get();
+            }
+        }
         if (rel instanceof Rel.Table table) {
             return scan(table.table(), conditions, required);
         }
-        List<Scalar> once = conditions.stream()
-                .filter(c -> Scalars.any(c, Scalars::isVolatile))
-                .toList();
-        if (!once.isEmpty()) {
-            // Further down they would be computed for other rows, or more than once.
-            return filtered(
-                    plan(rel, conditions.stream().filter(c -> !once.contains(c)).toList()), once);
-        }
         if (rel instanceof Rel.Join join) {
-            PlanNode planned = new JoinPlanner(
-                            this::plan, this::counted, rules.contains(RewriteRule.HASH_JOIN))
-                    .plan(join, conditions);
-            return rules.contains(RewriteRule.LOOKUP_JOIN)
-                    ? LookupPlanner.improve(planned)
-                    : planned;
+            return join(join, conditions);
         }
         if (rel instanceof Rel.Project project && canMoveBelow(project, conditions)) {
             List<Scalar> below = conditions.stream()
@@ -154,7 +152,13 @@ public final class Planner {
             return IndexPlanner.project(input, counted(project.columns()));
         }
         if (rel instanceof Rel.Apply apply) {
-            return new ApplyPlanner(this::plan, this::counted).plan(apply, conditions);
+            boolean isRepeated =
+                    repetition.isActive() || !apply.passing().arguments().isEmpty();
+            return new ApplyPlanner(this::plan, this::counted)
+                    .plan(
+                            apply,
+                            () -> repetition.within(isRepeated, () -> plan(apply.right())),
+                            conditions);
         }
         if (rel instanceof Rel.SetOperation operation) {
             Map<Boolean, List<Scalar>> byStaying = conditions.stream()
@@ -163,12 +167,78 @@ public final class Planner {
             return filtered(setOperation(operation, byStaying.get(false)), byStaying.get(true));
         }
         if (rel instanceof Rel.With with) {
+            repetition.define(with);
             return new PlanNode.With(
                     with.id(), plan(with.definition()), plan(with.body(), conditions));
         }
         return conditions.isEmpty()
                 ? planWhole(rel, required)
                 : filtered(planWhole(rel, Required.NOTHING), conditions);
+    }
+
+    private boolean reusesRows() {
+        return repetition.isActive() && rules.contains(RewriteRule.REUSE_ROWS);
+    }
+
+    private PlanNode join(Rel.Join join, List<Scalar> conditions) {
+        if (reusesRows() && repetition.prefersExchange(join, conditions)) {
+            return plan(Rels.exchanged(join), conditions);
+        }
+        PlanNode planned = new JoinPlanner(
+                        this::plan,
+                        this::heldSide,
+                        this::counted,
+                        rules.contains(RewriteRule.HASH_JOIN))
+                .plan(join, conditions);
+        return rules.contains(RewriteRule.LOOKUP_JOIN) ? LookupPlanner.improve(planned) : planned;
+    }
+
+    /** The right side of a join, which is kept for all runs if it is the same in each. */
+    private PlanNode heldSide(Rel rel, List<Scalar> conditions) {
+        return reusesRows() && repetition.isInvariant(rel, conditions)
+                ? once(rel, conditions)
+                : plan(rel, conditions);
+    }
+
+    private PlanNode once(Rel rel, List<Scalar> conditions) {
+        PlanNode input = repetition.within(false, () -> plan(rel, conditions));
+        return input instanceof PlanNode.Once ? input : new PlanNode.Once(input);
+    }
+
+    /**
+     * A plan for one of many runs that reuses the rows of the first; empty if none applies at this
+     * node.
+     */
+    private Optional<PlanNode> reused(Rel rel, List<Scalar> conditions) {
+        boolean passesConditions = rel instanceof Rel.Join
+                || rel instanceof Rel.Project
+                || rel instanceof Rel.SetOperation
+                || rel instanceof Rel.With;
+        if (passesConditions
+                || rel instanceof Rel.Values
+                || !repetition.isInvariant(rel, List.of())) {
+            return Optional.empty();
+        }
+        if (rel instanceof Rel.Table table) {
+            return Repetition.probe(rel, conditions)
+                    .filter(probe -> !isNarrowedByArguments(table.table(), conditions))
+                    .map(this::plan);
+        }
+        return Optional.of(Repetition.probe(rel, conditions)
+                .map(this::plan)
+                .orElseGet(() -> filtered(once(rel, List.of()), conditions)));
+    }
+
+    /** Whether an index finds the rows for the arguments, so that no run reads the others. */
+    private boolean isNarrowedByArguments(TableDescriptor table, List<Scalar> conditions) {
+        if (table.isSystem()) {
+            return false;
+        }
+        IndexPlanner indexes = new IndexPlanner(stored(table), UnaryOperator.identity());
+        List<Scalar> local = conditions.stream()
+                .filter(condition -> !Repetition.hasArgument(condition))
+                .toList();
+        return !indexes.constraint(conditions).equals(indexes.constraint(local));
     }
 
     /** A value that is another one each time must be computed once. */
@@ -241,7 +311,22 @@ public final class Planner {
             return new PlanNode.Window(plan(window.input()), window.calls());
         }
         if (rel instanceof Rel.WithScan scan) {
-            return new PlanNode.WithScan(scan.id());
+            return repetition.isWorkTable(scan.id())
+                    ? new PlanNode.WorkScan(scan.id())
+                    : new PlanNode.WithScan(scan.id());
+        }
+        if (rel instanceof Rel.Recursion recursion) {
+            repetition.define(recursion);
+            return new PlanNode.Recursion(
+                    recursion.id(),
+                    plan(recursion.initial()),
+                    repetition.within(true, () -> plan(recursion.step())),
+                    recursion.isAll());
+        }
+        if (rel instanceof Rel.Once once) {
+            return repetition.hasSameInputs(once.input())
+                    ? once(once.input(), List.of())
+                    : plan(once.input());
         }
         if (rel instanceof Rel.Sort sort) {
             return sort(sort, required);

@@ -34,7 +34,8 @@ public record ColumnOrigin(TableDescriptor table, ColumnDescriptor column) {
             origins.addAll(apply.kind().isWide() ? of(apply.right()) : List.of());
         } else if (rel instanceof Rel.With with) {
             return of(with.body());
-        } else if (!(rel instanceof Rel.SetOperation) && !Rels.inputs(rel).isEmpty()) {
+        } else if (!(rel instanceof Rel.SetOperation || rel instanceof Rel.Recursion)
+                && !Rels.inputs(rel).isEmpty()) {
             origins.addAll(of(Rels.inputs(rel).get(0)));
         }
         int unknown = Rels.types(rel).size() - origins.size();

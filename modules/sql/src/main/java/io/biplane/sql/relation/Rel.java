@@ -71,6 +71,17 @@ public sealed interface Rel extends Scalar.Relation {
 
     record WithScan(int id, List<SqlType> types) implements Rel {}
 
+    /**
+     * The rows of {@code initial}, then those of {@code step} again and again until it returns
+     * none. In {@code step}, a {@link WithScan} of {@code id} reads the rows of the previous round.
+     *
+     * @param isAll false for UNION, which drops rows that came before
+     */
+    record Recursion(int id, Rel initial, Rel step, boolean isAll) implements Rel {}
+
+    /** An uncorrelated subquery, which runs once for the statement even if it is volatile. */
+    record Once(Rel input) implements Rel {}
+
     /** Each input row with each row that the call gives for it, then their number, from 1. */
     record ProjectSet(Rel input, SetCall call, boolean hasOrdinality) implements Rel {}
 
@@ -90,7 +101,9 @@ public sealed interface Rel extends Scalar.Relation {
         /** Left rows with a match, once. */
         SEMI,
         /** Left rows without a match. */
-        ANTI;
+        ANTI,
+        /** As LEFT, and then the right rows without a match. Never of an {@link Apply}. */
+        FULL;
 
         /** Whether the right side's columns come out. */
         public boolean isWide() {

@@ -101,6 +101,12 @@ public final class Rels {
         if (rel instanceof Rel.SetOperation operation) {
             return List.of(operation.left(), operation.right());
         }
+        if (rel instanceof Rel.Recursion recursion) {
+            return List.of(recursion.initial(), recursion.step());
+        }
+        if (rel instanceof Rel.Once once) {
+            return List.of(once.input());
+        }
         if (rel instanceof Rel.With with) {
             return List.of(with.definition(), with.body());
         }
@@ -139,6 +145,9 @@ public final class Rels {
         if (rel instanceof Rel.Window window) {
             return new Rel.Window(change.apply(window.input()), window.calls());
         }
+        if (rel instanceof Rel.Once once) {
+            return new Rel.Once(change.apply(once.input()));
+        }
         return mapPair(rel, change);
     }
 
@@ -156,6 +165,11 @@ public final class Rels {
         if (rel instanceof Rel.SetOperation operation) {
             Rel left = change.apply(operation.left());
             return new Rel.SetOperation(operation.kind(), left, change.apply(operation.right()));
+        }
+        if (rel instanceof Rel.Recursion recursion) {
+            Rel initial = change.apply(recursion.initial());
+            return new Rel.Recursion(
+                    recursion.id(), initial, change.apply(recursion.step()), recursion.isAll());
         }
         if (rel instanceof Rel.With with) {
             Rel definition = change.apply(with.definition());
@@ -255,6 +269,9 @@ public final class Rels {
 
     /** Whether the same query gives other rows each time it runs. */
     public static boolean isVolatile(Rel rel) {
+        if (rel instanceof Rel.Once) {
+            return false;
+        }
         boolean isOwn =
                 scalars(rel).stream().anyMatch(scalar -> Scalars.any(scalar, Scalars::isVolatile));
         return isOwn || inputs(rel).stream().anyMatch(Rels::isVolatile);
@@ -279,5 +296,37 @@ public final class Rels {
         return scalar instanceof Scalar.Argument argument
                 ? change.apply(argument)
                 : Scalars.mapChildren(scalar, child -> mapArguments(child, change));
+    }
+
+    /** The columns of {@code rel} as scalars. */
+    public static List<Scalar> columns(Rel rel) {
+        List<SqlType> types = types(rel);
+        List<Scalar> columns = new ArrayList<>(types.size());
+        for (int i = 0; i < types.size(); i++) {
+            columns.add(new Scalar.Column(i, types.get(i), "column" + (i + 1)));
+        }
+        return columns;
+    }
+
+    /**
+     * A join of the same kind with the sides exchanged, and the columns in their original order.
+     */
+    public static Rel exchanged(Rel.Join join) {
+        int rightWidth = types(join.right()).size();
+        UnaryOperator<Scalar> moved = scalar -> exchanged(scalar, join.leftWidth(), rightWidth);
+        return new Rel.Project(
+                new Rel.Join(
+                        join.kind(),
+                        join.right(),
+                        join.left(),
+                        rightWidth,
+                        join.on().map(moved)),
+                map(columns(join), moved));
+    }
+
+    private static Scalar exchanged(Scalar scalar, int leftWidth, int rightWidth) {
+        return scalar instanceof Scalar.Column column
+                ? Scalars.shift(column, column.index() < leftWidth ? rightWidth : -leftWidth)
+                : Scalars.mapChildren(scalar, child -> exchanged(child, leftWidth, rightWidth));
     }
 }

@@ -24,7 +24,8 @@ record CommonTables(int count, int countHere) {
         }
         for (Rel input : Rels.inputs(rel)) {
             CommonTables below = of(id, input);
-            boolean isOther = rel instanceof Rel.Apply apply && apply.right() == input;
+            boolean isOther = rel instanceof Rel.Apply apply && apply.right() == input
+                    || rel instanceof Rel.Recursion recursion && recursion.step() == input;
             count += below.count();
             countHere += isOther ? 0 : below.countHere();
         }

@@ -56,7 +56,47 @@ final class Decorrelation {
         Optional<Rel> grouped = groupJoin(apply.right());
         return grouped.isPresent() || !rewriter.uses(RewriteRule.LATERAL_JOIN)
                 ? grouped
-                : Flat.of(apply.right(), Need.ROWS).flatMap(this::plainJoin);
+                : Flat.of(apply.right(), Need.ROWS)
+                        .flatMap(this::plainJoin)
+                        .or(() -> apply.kind() == JoinKind.CROSS && apply.on().isEmpty()
+                                ? reassociated(apply.right())
+                                : Optional.empty());
+    }
+
+    /** {@code a, b JOIN LATERAL c} as {@code (a, b) JOIN LATERAL c}, so that b is read once. */
+    private Optional<Rel> reassociated(Rel right) {
+        if (right instanceof Rel.Project project) {
+            List<Scalar> all = new ArrayList<>(columns(apply.left(), 0, leftWidth));
+            all.addAll(outside(project.columns()));
+            return reassociated(project.input()).map(input -> new Rel.Project(input, all));
+        }
+        if (right instanceof Rel.Apply inner && !Rels.isCorrelated(inner.left())) {
+            Rel.Passing passing = new Rel.Passing(
+                    leftWidth + inner.passing().leftWidth(),
+                    outside(inner.passing().arguments()));
+            return Optional.of(new Rel.Apply(
+                    inner.kind(),
+                    crossed(inner.left()),
+                    inner.right(),
+                    passing,
+                    inner.on().map(this::outside)));
+        }
+        if (right instanceof Rel.Join join
+                && join.kind() == JoinKind.LEFT
+                && !Rels.isCorrelated(join.left())
+                && !Rels.isCorrelated(join.right())) {
+            return Optional.of(new Rel.Join(
+                    join.kind(),
+                    crossed(join.left()),
+                    join.right(),
+                    leftWidth + join.leftWidth(),
+                    join.on().map(this::outside)));
+        }
+        return Optional.empty();
+    }
+
+    private Rel crossed(Rel right) {
+        return new Rel.Join(JoinKind.CROSS, apply.left(), right, leftWidth, Optional.empty());
     }
 
     /** A scalar of the right side, as one over the columns of both. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * {@code 10 / d > 1} must therefore wait for the conditions that correlate the two sides.
  */
 @NullMarked
-final class FallibleConditions {
+public final class FallibleConditions {
     /** Functions that return a value for all arguments. Any other one is assumed to fail. */
     private static final List<String> TOTAL = Stream.concat(
                     Arrays.stream(BinaryOperator.values())
@@ -44,7 +44,7 @@ final class FallibleConditions {
      *
      * @param conditions over the columns of both sides, in the order of the subquery
      */
-    static List<Scalar> guarded(List<Scalar> conditions, int leftWidth) {
+    public static List<Scalar> guarded(List<Scalar> conditions, int leftWidth) {
         List<Scalar> correlated =
                 conditions.stream().filter(c -> isCorrelated(c, leftWidth)).toList();
         if (correlated.isEmpty()) {

@@ -76,7 +76,7 @@ final class Hoisting {
 
     /** The relation without the columns that were added to its input. */
     private Rel without(Rel rel, int widthBefore) {
-        List<Scalar> all = columns(rel);
+        List<Scalar> all = Rels.columns(rel);
         List<Scalar> kept = new ArrayList<>(all.subList(0, widthBefore));
         kept.addAll(all.subList(width, all.size()));
         return new Rel.Project(rel, kept);
@@ -162,16 +162,7 @@ final class Hoisting {
         }
         return width == widthBefore
                 ? input
-                : new Rel.Project(input, columns(input).subList(0, widthBefore));
-    }
-
-    private static List<Scalar> columns(Rel rel) {
-        List<SqlType> types = Rels.types(rel);
-        List<Scalar> columns = new ArrayList<>(types.size());
-        for (int i = 0; i < types.size(); i++) {
-            columns.add(new Scalar.Column(i, types.get(i), "column" + (i + 1)));
-        }
-        return columns;
+                : new Rel.Project(input, Rels.columns(input).subList(0, widthBefore));
     }
 
     /** {@code [NOT] EXISTS}, ANY and ALL as a whole condition, where NULL is as good as false. */
@@ -182,7 +173,7 @@ final class Hoisting {
         if (!(inner instanceof Scalar.Subquery subquery) || subquery.form() == Form.VALUE) {
             return false;
         }
-        Rel right = rewriter.rewrite((Rel) subquery.relation());
+        Rel right = SubqueryRows.of(subquery, rewriter, false);
         Scalar condition = new Scalar.Column(0, SqlType.BOOL, "matches");
         boolean isAnti = isNegated;
         if (subquery.form() == Form.ANY) {
@@ -263,7 +254,7 @@ final class Hoisting {
     private Scalar column(Scalar.Subquery subquery, List<Scalar> guards) {
         List<Scalar> arguments =
                 subquery.arguments().stream().map(a -> take(a, guards)).toList();
-        Rel rows = rewriter.rewrite((Rel) subquery.relation());
+        Rel rows = SubqueryRows.of(subquery, rewriter, true);
         Rel value = switch (subquery.form()) {
             case VALUE -> new Rel.Single(rows);
             case EXISTS ->

@@ -26,5 +26,9 @@ public enum RewriteRule {
     /** Equalities between the sides of a join are looked up, not tried. */
     HASH_JOIN,
     /** Few rows that name others by their primary key get those, instead of all. */
-    LOOKUP_JOIN
+    LOOKUP_JOIN,
+    /**
+     * What is the same in each run of a subquery or recursion is computed once, and probed by hash.
+     */
+    REUSE_ROWS
 }

@@ -1,5 +1,6 @@
 package io.biplane.sql.scalar;
 
+import io.biplane.sql.ast.WindowFrame;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.SqlType;
 
@@ -66,12 +67,14 @@ public sealed interface Scalar {
      * A window function's result. Replaced by a column before planning.
      *
      * @param order by which the partition's rows are looked at
+     * @param frame for RANGE, an offset is the ordering value at that bound, computed for each row
      */
     record WindowCall(
             String name,
             List<Scalar> arguments,
             List<Scalar> partition,
             List<WindowOrder> order,
+            WindowFrame<Scalar> frame,
             SqlType type)
             implements Scalar {
         /** The same call over other scalars. */
@@ -83,6 +86,7 @@ public sealed interface Scalar {
                     order.stream()
                             .map(key -> key.over(change.apply(key.scalar())))
                             .toList(),
+                    frame.map((side, offset) -> change.apply(offset)),
                     type);
         }
     }

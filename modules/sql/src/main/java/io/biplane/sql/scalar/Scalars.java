@@ -42,6 +42,7 @@ public final class Scalars {
             children.addAll(call.arguments());
             children.addAll(call.partition());
             call.order().forEach(key -> children.add(key.scalar()));
+            children.addAll(call.frame().offsets());
             return children;
         }
         if (scalar instanceof Scalar.Choice choice) {

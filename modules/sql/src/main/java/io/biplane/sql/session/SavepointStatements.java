@@ -33,20 +33,24 @@ final class SavepointStatements {
             Optional<KvSavepoint> kv,
             TransactionScope.Mark mark,
             Runnable variables,
-            Runnable events) {}
+            Runnable events,
+            Runnable cursors) {}
 
     private final TransactionScope transaction;
     private final SessionVariables variables;
     private final SessionEvents events;
     private final KvConnection connection;
     private final StatementRunner runner;
+    private final Cursors cursors;
 
     SavepointStatements(
             TransactionScope transaction,
             SessionVariables variables,
             SessionEvents events,
             KvConnection connection,
-            StatementRunner runner) {
+            StatementRunner runner,
+            Cursors cursors) {
+        this.cursors = cursors;
         this.transaction = transaction;
         this.variables = variables;
         this.events = events;
@@ -95,7 +99,12 @@ final class SavepointStatements {
                 ? Optional.empty()
                 : transaction.open().map(open -> open.kv().savepoint());
         savepoints.add(new Saved(
-                name.text(), kv, transaction.mark(), variables.savepoint(), events.savepoint()));
+                name.text(),
+                kv,
+                transaction.mark(),
+                variables.savepoint(),
+                events.savepoint(),
+                cursors.savepoint()));
         return "SAVEPOINT";
     }
 
@@ -149,6 +158,7 @@ final class SavepointStatements {
         transaction.restore(saved.mark());
         saved.variables().run();
         saved.events().run();
+        saved.cursors().run();
         return "ROLLBACK";
     }
 }

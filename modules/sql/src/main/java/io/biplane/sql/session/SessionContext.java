@@ -39,6 +39,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     private final SessionVariables variables;
     private final SettingStatements settings;
     private final PreparedStatements prepared;
+    private final Cursors cursors = new Cursors();
     private final long backendId;
     private Optional<SystemCatalog> catalog = Optional.empty();
     private long statementStartMicros;
@@ -69,6 +70,15 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     SettingStatements settings() {
         return settings;
+    }
+
+    Cursors cursors() {
+        return cursors;
+    }
+
+    @Override
+    public List<Cursor> openCursors() {
+        return cursors.described();
     }
 
     SessionVariables sessionVariables() {

@@ -19,6 +19,7 @@ import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.parse.ParsedStatement;
 import io.biplane.sql.parse.SqlScript;
+import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextStyle;
 import io.biplane.sql.variable.SessionVariables;
@@ -93,8 +94,8 @@ public final class SqlSession {
         this.authorizer = new Authorizer(user, controlPlane, variables, bounds);
         this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);
         this.events = new SessionEvents(controlPlane, transaction, variables, bounds);
-        this.savepoints =
-                new SavepointStatements(transaction, variables, events, ports.kv(), runner);
+        this.savepoints = new SavepointStatements(
+                transaction, variables, events, ports.kv(), runner, view.cursors());
     }
 
     /**
@@ -150,6 +151,14 @@ public final class SqlSession {
     private Promise<StatementDescription> describe(
             PreparedStatements.Prepared prepared, WorkCounters work) {
         Statement statement = prepared.parsed().statement();
+        if (statement instanceof Statement.Declare declare) {
+            return runner.describe(Cursors.query(declare, prepared), work)
+                    .map(query -> new StatementDescription(query.parameterTypes(), List.of()));
+        }
+        if (statement instanceof Statement.Fetch fetch) {
+            return Promise.ready(
+                    new StatementDescription(List.of(), view.cursors().columns(fetch)));
+        }
         if (statement instanceof Statement.ShowVariable show) {
             return Promise.ready(
                     StatementRunner.described(SettingStatements.show(show, variables, work)));
@@ -392,6 +401,11 @@ public final class SqlSession {
                     isBusy = false;
                     bounds.end();
                     settings.statementEnded(result);
+                    if (transaction.state() == SessionState.IDLE) {
+                        view.cursors()
+                                .transactionEnded(result.isSuccess()
+                                        && !result.commandTag().equals("ROLLBACK"));
+                    }
                 });
     }
 
@@ -446,7 +460,13 @@ public final class SqlSession {
         if (statement instanceof Statement.Deallocate deallocate) {
             return Promise.ready(StatementResult.done(prepared.deallocate(deallocate), work));
         }
+        if (statement instanceof Statement.OnCursor onCursor) {
+            return cursor(onCursor, current, parameters, work);
+        }
         if (statement instanceof Statement.PoolReset reset) {
+            if (reset == Statement.PoolReset.CLOSE_ALL) {
+                view.cursors().closeAll();
+            }
             return Promise.ready(StatementResult.done(reset.tag(), work));
         }
         if (statement instanceof Statement.Maintenance maintenance) {
@@ -502,6 +522,31 @@ public final class SqlSession {
         return events.commit(() -> runner.commit(work));
     }
 
+    private Promise<StatementResult> cursor(
+            Statement.OnCursor statement,
+            PreparedStatements.Prepared current,
+            List<?> parameters,
+            WorkCounters work) {
+        Cursors cursors = view.cursors();
+        if (statement instanceof Statement.Declare declare) {
+            joinBatch();
+            cursors.checkDeclare(declare, transaction.open().isPresent());
+            SessionFacts.Cursor facts = new SessionFacts.Cursor(
+                    declare.cursor().text(),
+                    current.sql(),
+                    declare.isHeld(),
+                    view.statementStartMicros());
+            return runner.run(Cursors.query(declare, current), parameters, work)
+                    .map(result -> cursors.open(facts, result, bounds.heldBySession()));
+        }
+        if (statement instanceof Statement.Fetch fetch) {
+            PlanSource.checkColumns(current.description().columns(), cursors.columns(fetch));
+            return Promise.ready(cursors.fetch(fetch, work));
+        }
+        cursors.close(statement.cursor());
+        return Promise.ready(StatementResult.done("CLOSE CURSOR", work));
+    }
+
     private void injectRetryError() {
         if (transaction.open().isPresent()
                 && !transaction.isOfBatch()
@@ -529,6 +574,7 @@ public final class SqlSession {
             }
             settings.set(Statement.ResetAll.RESET_ALL, work);
             prepared.deallocate(new Statement.Deallocate(Optional.empty()));
+            view.cursors().closeAll();
         }
         return StatementResult.done("DISCARD " + discard, work);
     }
