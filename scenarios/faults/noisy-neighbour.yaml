@@ -2,7 +2,7 @@
 scenario: a noisy virtual cluster beside a quiet one
 description: >-
   Two virtual clusters share three nodes of one core. For three seconds thousands of clients of the noisy one count the rows
-  of their table, as fast as they are answered. Nothing protects the quiet one (admission control is left out): its statements
+  of their table, as fast as they are answered. Nothing protects the quiet one (admission control is off): its statements
   wait for processors, and so does all that the nodes do for themselves. The control experiment has one noisy client.
 
 clusters:
@@ -11,6 +11,7 @@ clusters:
     cores: 1
     version: "24.1"
     storage: heap
+    settings: { admission.kv.enabled: false } # operations/fair-shares.yaml compares the remedies
     virtual_clusters:
       quiet: { ranges: 2 }
       noisy: { ranges: 3 }

@@ -83,7 +83,7 @@ class VirtualClustersTest {
         assertThat(load.errors()).isZero();
     }
 
-    /** Nothing protects the quiet one: admission control is left out. */
+    /** Nothing protects the quiet one: admission control is off. */
     @BiplaneTest(seeds = 1)
     @Scenario("noisy-neighbour.yaml")
     void a_quiet_virtual_cluster_waits_for_the_core_that_a_noisy_one_takes(

@@ -2,6 +2,7 @@ package io.biplane.explain.cause;
 
 import static io.biplane.explain.cause.PathWaits.machine;
 
+import io.biplane.kvserver.change.AdmissionStage;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -282,15 +284,37 @@ public final class Reasons {
                         step, Kind.LOCK, "another transaction held a lock in " + step.about());
             case REFUSED -> refusals.refused(step);
             case LEASE -> refusals.onItsWay(step);
-            case STAGE ->
-                one(
-                        step,
-                        Kind.STAGE,
-                        "requests on " + step.host() + " waited in stage " + step.about());
+            case STAGE -> stage(step);
             case THINK ->
                 one(step, Kind.BACKLOG, "its client thought between statements ('think')");
             case QUEUE, MORE -> one(step, Kind.BACKLOG, "its client was busy");
         };
+    }
+
+    /** Admission control queues work because the processors are busy, which may have a cause. */
+    private List<Cause> stage(Step step) {
+        String waited = "requests on " + step.host() + " waited ";
+        if (isIn(step, AdmissionStage.TENANT_RATE_LIMITER)) {
+            return one(step, Kind.STAGE, waited + "for the tenant rate limiter");
+        }
+        if (!isIn(step, AdmissionStage.ADMISSION_CONTROL)) {
+            return one(step, Kind.STAGE, waited + "in stage " + step.about());
+        }
+        Step forCore = new Step(
+                Part.PROCESSOR,
+                step.host(),
+                step.host(),
+                step.fromNanos(),
+                step.untilNanos(),
+                step.isOwn(),
+                List.of());
+        List<Cause> chain = new ArrayList<>(one(step, Kind.STAGE, waited + "in admission control"));
+        chain.addAll(ofStep(forCore));
+        return chain;
+    }
+
+    private static boolean isIn(Step step, AdmissionStage stage) {
+        return step.about().startsWith(stage.name().toLowerCase(Locale.ROOT));
     }
 
     /** Who holds it, and what kept that node from giving it up. */

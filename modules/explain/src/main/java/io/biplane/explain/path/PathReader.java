@@ -1,7 +1,9 @@
 package io.biplane.explain.path;
 
 import io.biplane.base.id.RangeId;
+import io.biplane.kernel.trace.Stage;
 import io.biplane.kv.change.KvStage;
+import io.biplane.kvserver.change.AdmissionStage;
 import io.biplane.kvserver.change.Behind;
 import io.biplane.kvserver.change.ReplicaStage;
 import io.biplane.sqlserver.change.SqlStage;
@@ -118,9 +120,9 @@ final class PathReader {
             }
             if (mark.hasQueued(QUEUED_NANOS_MIN, before)) {
                 begin(
-                        Part.PROCESSOR,
+                        mark.wasHeld() ? Part.STAGE : Part.PROCESSOR,
                         mark.host(),
-                        mark.host(),
+                        mark.wasHeld() ? word(AdmissionStage.ADMISSION_CONTROL) : mark.host(),
                         mark.atNanos() - mark.queuedNanos());
             }
             String asker = part.get() == Part.REFUSED ? lastAsker() : "";
@@ -247,8 +249,12 @@ final class PathReader {
         String target = mark.about() instanceof RangeId id
                 ? rangeNames.apply(SimClusters.beside(mark.host(), id))
                 : mark.about().toString();
-        String stage = mark.stage().name().toLowerCase(Locale.ROOT);
+        String stage = word(mark.stage());
         return target.isEmpty() ? stage : stage + " for " + target;
+    }
+
+    private static String word(Stage stage) {
+        return stage.name().toLowerCase(Locale.ROOT);
     }
 
     /** The node that has asked a replica last; empty when none has. */

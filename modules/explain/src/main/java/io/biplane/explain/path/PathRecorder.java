@@ -117,11 +117,12 @@ public final class PathRecorder implements RequestTracer {
             long atNanos,
             String host,
             long queuedNanos,
+            boolean wasHeld,
             Stage stage,
             Object request,
             Object about) {
         StageReached mark = new StageReached(
-                atNanos - zeroNanos, queuedNanos, stage, host, about, causes.now());
+                atNanos - zeroNanos, queuedNanos, stage, host, about, causes.now(), wasHeld);
         requests.add(mark, request).ifPresent(before -> count(before, mark));
     }
 

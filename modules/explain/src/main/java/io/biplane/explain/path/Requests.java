@@ -181,7 +181,8 @@ final class Requests {
                         new UnlistedStage(mark.stage().name()),
                         mark.host(),
                         about,
-                        mark.cause())));
+                        mark.cause(),
+                        mark.wasHeld())));
         return Optional.empty();
     }
 

@@ -147,7 +147,7 @@ class UnlistedStageTest {
     }
 
     private void reached(long at, String host, Stage stage, Object request, Object target) {
-        recorder.reached(at * MILLI, host, 0, stage, request, target);
+        recorder.reached(at * MILLI, host, 0, false, stage, request, target);
     }
 
     private void answer(long at, Asked asked) {

@@ -3,6 +3,7 @@ package io.biplane.kernel.akka;
 import akka.dispatch.Envelope;
 import akka.dispatch.MessageQueue;
 
+import io.biplane.kernel.cpu.TaskOwner;
 import io.biplane.kernel.loop.EventLoop;
 import io.biplane.kernel.loop.LoopProcess;
 import io.biplane.kernel.trace.Hashes;
@@ -13,7 +14,7 @@ import io.biplane.kernel.trace.Trace;
  *
  * <p>The actor's hash is over host name and path, computed once; the uid is not part of it.
  */
-abstract class ActorQueue implements MessageQueue, Trace.Mailboxed {
+abstract class ActorQueue extends TaskOwner implements MessageQueue, Trace.Mailboxed {
     final Trace trace;
     private final LoopProcess process;
     private final EventLoop loop;

@@ -2,6 +2,8 @@ package io.biplane.kernel.cpu;
 
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.fault.HostFaults;
+import io.biplane.kernel.host.Cores;
+import io.biplane.kernel.host.CpuAccount;
 import io.biplane.kernel.loop.EventLoop;
 import io.biplane.kernel.loop.LoopProcess;
 import io.biplane.kernel.loop.Outbox;
@@ -10,6 +12,8 @@ import io.biplane.kernel.queue.SimEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A machine's cores. A task occupies a core for what it was charged; what it sends leaves when that
@@ -20,6 +24,9 @@ import java.util.List;
  * <p>Until something is charged, tasks run straight through (the fast path). In the very first task
  * of a machine that charges, what it sent before the charge has left already; from then on outputs
  * are always held until the task's end is known.
+ *
+ * <p>A process may install a {@link Cores.Gate}. While the machine is overloaded, the tasks of
+ * gated actors wait there, and get a core when no other task wants it.
  *
  * <p>Owner object of a machine's CPU state, hence more fields than usual.
  */
@@ -33,6 +40,13 @@ public final class Cpu {
      * bandwidth control.
      */
     private static final long SLICE_NANOS = 100_000_000L;
+
+    /**
+     * The gate gets a turn after this much nominal work of other tasks, so that they cannot starve
+     * it. It must exceed the direct work that one turn causes, or the queue forms in the mailboxes
+     * of shared actors instead. Our choice.
+     */
+    private static final long WORK_PER_TURN_NANOS = 1_000_000L;
 
     private final EventLoop loop;
     private final HostFaults faults;
@@ -59,6 +73,19 @@ public final class Cpu {
     private boolean booting;
 
     private final QueueTimes queueTimes = new QueueTimes();
+
+    private final Saturation saturation = new Saturation();
+    private final TreeMap<Long, CpuAccount> accounts = new TreeMap<>();
+    private final GateVisit gateVisit = new GateVisit();
+
+    /** Null while the process has none. */
+    private Cores.Gate gate;
+    /** Nominal work that has gone ahead of the gate's and has not been made up for. */
+    private long overtakingNanos;
+    /** The task that runs; null between tasks. */
+    private Runnable running;
+    /** Whose the running task is; null for the machine's own. */
+    private CpuAccount runningAccount;
 
     private int busyCores;
     /** Virtual instant since when the machine is paused; -1 when it is not. */
@@ -114,7 +141,54 @@ public final class Cpu {
         return capacity.cores();
     }
 
-    /** Tasks that wait for a core. */
+    /** See {@link Cores#isOverloaded}. */
+    public boolean isOverloaded() {
+        return saturation.isOverloaded(loop.nowNanos());
+    }
+
+    /** See {@link Cores#account}. */
+    public CpuAccount account(long id) {
+        return accounts.computeIfAbsent(id, first -> new CpuAccount("id " + id));
+    }
+
+    /** In the order of their ids. */
+    public List<CpuAccount> accounts() {
+        return List.copyOf(accounts.values());
+    }
+
+    /** See {@link Cores#runActorAs}. */
+    public void runActorAs(CpuAccount account, Cores.Lane lane) {
+        TaskOwner owner = TaskOwner.of(running);
+        if (owner != null) {
+            owner.account = account;
+            owner.lane = lane;
+        }
+        runningAccount = account;
+    }
+
+    /** See {@link Cores#runTaskAs}. */
+    public void runTaskAs(CpuAccount account) {
+        runningAccount = account;
+    }
+
+    /** See {@link Cores#gate}. */
+    public void gate(Cores.Gate installed) {
+        gate = installed;
+    }
+
+    /** See {@link Cores#turn}. */
+    public Runnable turn(LoopProcess process, Runnable work) {
+        return turn(new Waiting(process, work, loop.nowNanos(), loop.causes().now()));
+    }
+
+    private Runnable turn(Waiting held) {
+        return () -> {
+            loop.causes().now(held.cause());
+            start(held.process(), held.task(), held.sinceNanos(), true);
+        };
+    }
+
+    /** Tasks that wait for a core, outside the gate. */
     public int backlogCount() {
         return backlog.size();
     }
@@ -153,6 +227,7 @@ public final class Cpu {
         capacity = new Capacity(working, factor);
         if (working != before.cores()) {
             loop.trace().fault(loop.nowNanos(), faults.host(), "cpu.cores", "" + working);
+            saturation.update(busyCores >= working, loop.nowNanos());
             work();
         }
         if (factor != before.slowFactor()) {
@@ -192,6 +267,11 @@ public final class Cpu {
         return queueTimes.queuedNanos();
     }
 
+    /** Whether the running task has waited in the gate. */
+    public boolean wasTaskHeld() {
+        return queueTimes.wasHeld();
+    }
+
     /** How long so much nominal work takes at the present speed. */
     public long scaled(long nanos) {
         double factor = slowFactor();
@@ -206,20 +286,75 @@ public final class Cpu {
     /** Runs a task now or when a core is free. */
     public void run(LoopProcess process, Runnable task) {
         if (booting) {
-            loop.runTask(process, task);
+            runTask(process, task);
         } else if (plain) {
-            loop.runTask(process, task);
+            queueTimes.begins(0, false);
+            runTask(process, task);
             if (chargedNanos != 0) {
                 settle(process, task, null);
             }
-        } else if (waitsForItself(task)) {
-            return;
-        } else if (isPaused() || busyCores >= workingCores() || !backlog.isEmpty()) {
+        } else if (!waitsForItself(task)) {
+            long sinceNanos = queueTimes.takeWantedSince(task, loop.nowNanos());
             long cause = loop.causes().now();
-            backlog.add(new Waiting(process, task, loop.nowNanos(), cause));
-        } else {
-            start(process, task, loop.nowNanos());
+            if (!hasFreeCore() || !backlog.isEmpty()) {
+                backlog.add(new Waiting(process, task, sinceNanos, cause));
+            } else if (!isTakenByGate(process, task, sinceNanos, cause)) {
+                start(process, task, sinceNanos, false);
+            }
         }
+        visitGateSoon();
+    }
+
+    private boolean hasFreeCore() {
+        return !isPaused() && busyCores < workingCores();
+    }
+
+    private void runTask(LoopProcess process, Runnable task) {
+        TaskOwner owner = TaskOwner.of(task);
+        running = task;
+        runningAccount = owner == null ? null : owner.account;
+        if (runningAccount != null && owner.lane != Cores.Lane.DIRECT) {
+            runningAccount.addWait(queueTimes.queuedNanos());
+        }
+        loop.runTask(process, task);
+        running = null;
+    }
+
+    private boolean isTakenByGate(LoopProcess process, Runnable task, long sinceNanos, long cause) {
+        TaskOwner owner = gate != null && isOverloaded() ? TaskOwner.of(task) : null;
+        return owner != null
+                && owner.lane != Cores.Lane.DIRECT
+                && gate.hold(
+                        owner.account,
+                        owner.lane,
+                        turn(new Waiting(process, task, sinceNanos, cause)));
+    }
+
+    private boolean isGateWaiting() {
+        return gate != null && !gate.isEmpty();
+    }
+
+    private void visitGateSoon() {
+        if (isGateWaiting() && hasFreeCore() && !gateVisit.isQueued()) {
+            loop.at(loop.nowNanos(), gateVisit);
+        }
+    }
+
+    /** An event, so that the tasks which become ready in this instant take the core first. */
+    private final class GateVisit extends SimEvent {
+        @Override
+        public void fire() {
+            if (isGateWaiting() && hasFreeCore() && startFromGate()) {
+                visitGateSoon();
+            }
+        }
+    }
+
+    private boolean startFromGate() {
+        Optional<Runnable> turn = gate.next();
+        overtakingNanos = turn.isEmpty() ? 0 : Math.max(0, overtakingNanos - WORK_PER_TURN_NANOS);
+        turn.ifPresent(Runnable::run);
+        return turn.isPresent();
     }
 
     /**
@@ -250,20 +385,24 @@ public final class Cpu {
     /** The process has booted; the work it was charged keeps a core busy from now on. */
     public void booted(LoopProcess process) {
         booting = false;
+        runningAccount = null;
         if (chargedNanos != 0) {
             settle(process, null, null);
         }
     }
 
-    private void start(LoopProcess process, Runnable task, long wantedAtNanos) {
-        queueTimes.begins(task, wantedAtNanos, loop.nowNanos());
+    private void start(LoopProcess process, Runnable task, long wantedAtNanos, boolean wasHeld) {
+        queueTimes.begins(loop.nowNanos() - wantedAtNanos, wasHeld);
         Outbox outbox = emptyBoxes.isEmpty() ? new Outbox() : emptyBoxes.pollLast();
         chargedNanos = costs.taskNanos();
         loop.outbox(outbox);
         try {
-            loop.runTask(process, task);
+            runTask(process, task);
         } finally {
             loop.outbox(null);
+        }
+        if (!wasHeld) {
+            overtakingNanos = isGateWaiting() ? overtakingNanos + chargedNanos : 0;
         }
         settle(process, task, outbox);
     }
@@ -285,6 +424,7 @@ public final class Cpu {
         modelled = true;
         plain = false;
         busyCores++;
+        saturation.update(busyCores >= workingCores(), loop.nowNanos());
         Completion completion = new Completion(process, task, outbox);
         inProgress.add(completion);
         completion.workOn(workNanos);
@@ -306,6 +446,8 @@ public final class Cpu {
         private final Runnable task;
         /** Holds what the task sent; null when that has left already. */
         private final Outbox outbox;
+        /** Null for the machine's own work. */
+        private final CpuAccount account = runningAccount;
         /** Since when the same actor has more to do; -1 while it has not. */
         private long wantedSinceNanos = -1;
 
@@ -324,6 +466,9 @@ public final class Cpu {
             workLeftNanos =
                     nanos == scaled(workNanos) ? 0 : workNanos - (long) (nanos / slowFactor());
             busyTotalNanos += nanos;
+            if (account != null) {
+                account.addBusy(nanos);
+            }
             loop.at(loop.nowNanos() + nanos, this);
         }
 
@@ -339,6 +484,7 @@ public final class Cpu {
                 return;
             }
             busyCores--;
+            saturation.update(busyCores >= workingCores(), loop.nowNanos());
             inProgress.remove(this);
             if (outbox != null) {
                 release(process, outbox);
@@ -358,13 +504,22 @@ public final class Cpu {
 
     /** Starts waiting tasks while there are free cores. */
     private void work() {
-        while (!isPaused() && busyCores < workingCores() && !backlog.isEmpty()) {
+        while (hasFreeCore()) {
+            if (overtakingNanos >= WORK_PER_TURN_NANOS && isGateWaiting() && startFromGate()) {
+                continue;
+            }
+            if (backlog.isEmpty()) {
+                break;
+            }
             Waiting next = backlog.poll();
-            if (next.process().isAlive()) {
+            if (next.process().isAlive()
+                    && !isTakenByGate(
+                            next.process(), next.task(), next.sinceNanos(), next.cause())) {
                 loop.causes().now(next.cause());
-                start(next.process(), next.task(), next.sinceNanos());
+                start(next.process(), next.task(), next.sinceNanos(), false);
             }
         }
+        visitGateSoon();
         plain = !modelled && !isPaused() && backlog.isEmpty();
     }
 
@@ -421,6 +576,9 @@ public final class Cpu {
         heldCompletions.clear();
         inProgress.clear();
         busyCores = 0;
+        saturation.update(false, loop.nowNanos());
+        gate = null;
+        overtakingNanos = 0;
         booting = false;
         chargedNanos = 0;
         pausedAtNanos = -1;

@@ -15,6 +15,7 @@ final class QueueTimes {
     private final List<Resumed> resumed = new ArrayList<>();
 
     private long queuedNanos;
+    private boolean wasHeld;
 
     private record Resumed(Runnable task, long sinceNanos) {}
 
@@ -23,16 +24,24 @@ final class QueueTimes {
         resumed.add(new Resumed(task, sinceNanos));
     }
 
-    /** A task begins that was to run from {@code wantedAtNanos} on. */
-    void begins(Runnable task, long wantedAtNanos, long nowNanos) {
-        long since = wantedAtNanos;
+    /** Since when a task that has become ready was wanted. */
+    long takeWantedSince(Runnable task, long nowNanos) {
         for (int i = 0; i < resumed.size(); i++) {
             if (resumed.get(i).task() == task) {
-                since = resumed.remove(i).sinceNanos();
-                break;
+                return resumed.remove(i).sinceNanos();
             }
         }
-        queuedNanos = nowNanos - since;
+        return nowNanos;
+    }
+
+    /** A task begins that has waited so long, in the gate or for a core. */
+    void begins(long waitedNanos, boolean inGate) {
+        queuedNanos = waitedNanos;
+        wasHeld = inGate;
+    }
+
+    boolean wasHeld() {
+        return wasHeld;
     }
 
     long queuedNanos() {

@@ -34,6 +34,9 @@ public interface HostServices {
      */
     void charge(long cpuNanos);
 
+    /** This machine's CPU. */
+    Cores cores();
+
     /**
      * The CPU time in nanoseconds that so much nominal work takes at this machine's present speed.
      */

@@ -8,6 +8,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.cpu.Cpu;
 import io.biplane.kernel.disk.ProcessDisk;
+import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kernel.host.Disk;
 import io.biplane.kernel.host.HostServices;
@@ -37,6 +38,7 @@ final class SimProcess extends Peer implements HostServices {
     private final Network network;
     private final EventLoop loop;
     private final Cpu cpu;
+    private final Cores cores;
     private final Disk disk;
     private final SimTransport transport;
 
@@ -47,6 +49,7 @@ final class SimProcess extends Peer implements HostServices {
         this.network = simulation.network();
         this.loop = simulation.loop();
         this.cpu = host.cpu();
+        this.cores = new ProcessCores(cpu, this);
         this.disk = new ProcessDisk(host.disk(), this);
         this.transport = new SimTransport(this);
     }
@@ -219,6 +222,11 @@ final class SimProcess extends Peer implements HostServices {
     }
 
     @Override
+    public Cores cores() {
+        return cores;
+    }
+
+    @Override
     public SimRandom random(String stream) {
         return simulation.random(stream + "." + hostName());
     }
@@ -283,6 +291,7 @@ final class SimProcess extends Peer implements HostServices {
                             taskNowNanos(),
                             hostName(),
                             cpu.taskQueuedNanos(),
+                            cpu.wasTaskHeld(),
                             stage,
                             request,
                             about);

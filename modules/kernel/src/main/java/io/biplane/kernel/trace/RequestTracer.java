@@ -11,12 +11,19 @@ public interface RequestTracer {
      * @param atNanos virtual instant since the start, the CPU time of the running task included
      * @param host where
      * @param queuedNanos how long the task that tells it had waited for a processor
+     * @param wasHeld whether admission control caused that wait
      * @param stage what happens to the request now
      * @param request its id, equal wherever the layer tells of it
      * @param about what the stage is about: a range, a node, the request it belongs to
      */
     void reached(
-            long atNanos, String host, long queuedNanos, Stage stage, Object request, Object about);
+            long atNanos,
+            String host,
+            long queuedNanos,
+            boolean wasHeld,
+            Stage stage,
+            Object request,
+            Object about);
 
     /**
      * The network lost a message.

@@ -11,4 +11,16 @@ import akka.actor.typed.ActorRef;
 public interface BatchExecutor {
     /** Hands the batch over; the wall has already been passed. */
     void execute(BatchRequest batch, long requestId, ActorRef<BatchAnswer> replyTo);
+
+    /** The same with a slot. An executor with a mailbox keeps it until the batch's turn. */
+    default void execute(
+            BatchRequest batch, long requestId, ActorRef<BatchAnswer> replyTo, AdmissionSlot slot) {
+        slot.release();
+        execute(batch, requestId, replyTo);
+    }
+
+    /** Whether a fault keeps the replica from taking batches. */
+    default boolean isStalled() {
+        return false;
+    }
 }

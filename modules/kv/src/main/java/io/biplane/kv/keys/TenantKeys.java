@@ -12,6 +12,9 @@ public final class TenantKeys {
     /** Lower table ids belong to system tables and the catalog. Source: CockroachDB's first id. */
     public static final long FIRST_USER_TABLE_ID = 104;
 
+    /** {@code system.sql_instances}, whose rows the SQL servers renew as their heartbeats. */
+    public static final long SQL_INSTANCES_TABLE_ID = 46;
+
     private TenantKeys() {}
 
     /**

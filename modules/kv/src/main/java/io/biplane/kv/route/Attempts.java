@@ -29,7 +29,14 @@ final class Attempts {
     private final TreeMap<Long, Attempt> open = new TreeMap<>();
     private final TreeMap<Long, Attempt> givenUp = new TreeMap<>();
 
+    /** Ids of the attempts of each partial batch that is not forgotten; some may be over. */
+    private final TreeMap<Long, List<Long>> byPartial = new TreeMap<>();
+
     void add(Attempt attempt) {
+        List<Long> ids =
+                byPartial.computeIfAbsent(attempt.partialId(), first -> new ArrayList<>(1));
+        ids.removeIf(id -> find(id).isEmpty());
+        ids.add(attempt.id());
         open.put(attempt.id(), attempt);
     }
 
@@ -55,13 +62,16 @@ final class Attempts {
 
     /** Forgets all attempts of a partial batch that is over. */
     void forget(long partialId) {
-        open.values().removeIf(attempt -> attempt.partialId() == partialId);
-        givenUp.values().removeIf(attempt -> attempt.partialId() == partialId);
+        for (Long id : byPartial.getOrDefault(partialId, List.of())) {
+            open.remove(id);
+            givenUp.remove(id);
+        }
+        byPartial.remove(partialId);
     }
 
     /** Whether some attempt of the partial batch is under way. */
     boolean isOpenFor(long partialId) {
-        return open.values().stream().anyMatch(attempt -> attempt.partialId() == partialId);
+        return byPartial.getOrDefault(partialId, List.of()).stream().anyMatch(open::containsKey);
     }
 
     /** Whether the attempt is under way. */

@@ -30,6 +30,7 @@ import io.biplane.kv.txn.Routed;
 import io.biplane.settings.registry.LiveSettings;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -143,6 +144,9 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     /** By attempt; empty while nobody follows requests. */
     private final TreeMap<Long, Question> asked = new TreeMap<>();
 
+    /** The attempts in {@link #asked} by batch. */
+    private final TreeMap<TxnId, List<Long>> askedFor = new TreeMap<>();
+
     private long nextSendId = 1;
     /** When the timer goes off that is set; {@code Long.MAX_VALUE} for none. */
     private long timerAtNanos = Long.MAX_VALUE;
@@ -227,7 +231,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         TxnId batch = send.batch().txn();
         services.reached(KvStage.ROUTE, batch, "");
         coordinator.onSend(send.batch(), reply -> {
-            asked.values().removeIf(question -> question.batch().equals(batch));
+            askedFor.getOrDefault(batch, List.of()).forEach(asked::remove);
+            askedFor.remove(batch);
             services.reached(KvStage.FINISHED, batch, "");
             send.replyTo()
                     .tell(new BatchAnswer(
@@ -275,6 +280,10 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private Behavior<Command> onAnswered(Answered answered) {
         Question question = asked.remove(answered.answer().requestId());
         if (question != null) {
+            askedFor.computeIfPresent(question.batch(), (batch, attempts) -> {
+                attempts.remove(Long.valueOf(answered.answer().requestId()));
+                return attempts.isEmpty() ? null : attempts;
+            });
             services.reached(KvStage.ANSWERED, question.batch(), question.asked());
         }
         core.onAnswer(answered.answer(), services.monotonicNanos());
@@ -336,6 +345,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                     Question question = new Question(
                             route.batch().txn(), new Asked(route.range(), route.target()));
                     asked.put(route.attemptId(), question);
+                    askedFor.computeIfAbsent(question.batch(), first -> new ArrayList<>(1))
+                            .add(route.attemptId());
                     services.reached(KvStage.ASK, question.batch(), question.asked());
                 }
                 kvServer.tell(new KvServerProtocol.Route(

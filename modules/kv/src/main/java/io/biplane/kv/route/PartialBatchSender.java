@@ -79,6 +79,8 @@ final class PartialBatchSender {
     private final ReplicaBreakers breakers;
     private final TreeMap<Long, PartialBatch> partials = new TreeMap<>();
     private final TreeMap<Pause, PartialBatch> pauses = new TreeMap<>();
+    /** The ids in {@link #partials} by send. */
+    private final TreeMap<Long, TreeSet<Long>> legs = new TreeMap<>();
 
     /** First keys of ranges nobody served of: what is known of them may be stale. */
     private final List<Key> doubtful = new ArrayList<>();
@@ -119,14 +121,19 @@ final class PartialBatchSender {
 
     /** Begins a partial batch. */
     void start(PartialBatch partial, long nowNanos) {
-        partials.put(partial.id, partial);
+        add(partial);
         beginRound(partial, nowNanos);
     }
 
     /** Sends a partial batch that was answered once more, after a pause that grows each time. */
     void repeat(PartialBatch partial, long nowNanos) {
-        partials.put(partial.id, partial);
+        add(partial);
         pause(partial, nowNanos);
+    }
+
+    private void add(PartialBatch partial) {
+        partials.put(partial.id, partial);
+        legs.computeIfAbsent(partial.sendId, first -> new TreeSet<>()).add(partial.id);
     }
 
     /** Keys whose range should be looked up anew, since the last call. */
@@ -380,6 +387,10 @@ final class PartialBatchSender {
 
     private void end(PartialBatch partial) {
         partials.remove(partial.id);
+        legs.computeIfPresent(partial.sendId, (send, ids) -> {
+            ids.remove(partial.id);
+            return ids.isEmpty() ? null : ids;
+        });
         attempts.forget(partial.id);
         pauses.values().removeIf(paused -> paused == partial);
     }
@@ -419,13 +430,8 @@ final class PartialBatchSender {
     }
 
     private List<PartialBatch> legsOf(long sendId) {
-        List<PartialBatch> found = new ArrayList<>();
-        for (PartialBatch partial : partials.values()) {
-            if (partial.sendId == sendId) {
-                found.add(partial);
-            }
-        }
-        return found;
+        TreeSet<Long> ids = legs.get(sendId);
+        return ids == null ? List.of() : ids.stream().map(partials::get).toList();
     }
 
     /** Whether a write of the send was given to a replica that has not said what became of it. */

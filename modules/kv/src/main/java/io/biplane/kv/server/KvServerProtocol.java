@@ -91,6 +91,12 @@ public interface KvServerProtocol {
     @TraceName("kv-server.replica-gone")
     record ReplicaGone(RangeId range, Runnable forgotten) implements Command {}
 
+    /** The kv-server's timer: a batch that the rate limiter has blocked may be due. */
+    @TraceName("kv-server.limiter-due")
+    enum LimiterDue implements Command {
+        INSTANCE
+    }
+
     /** Asks for the counts of all tenants. */
     @TraceName("kv-server.count-traffic")
     record CountTraffic(ActorRef<Traffic> replyTo) implements Command {}

@@ -6,10 +6,10 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Which batches of a range may be evaluated side by side: two that touch a common key, one of them
@@ -19,9 +19,37 @@ import java.util.TreeSet;
  * <p>Fair: a batch waits for every conflicting one that came before it, granted or not, so nobody
  * is overtaken by a conflicting batch and there is no deadlock. Source: CockroachDB
  * {@code spanlatch}.
+ *
+ * <p>A waiting ticket follows only the youngest ticket that it conflicts with, and looks for
+ * another when that one is released. So a release does not visit the rest of the queue.
  */
 public final class Latches {
-    private record Held(List<Span> reads, List<Span> writes, TreeSet<Long> waitsFor) {}
+    /** @param followers tickets that wait for this one; some may have been released */
+    private record Held(List<Span> reads, List<Span> writes, List<Long> followers) {}
+
+    /** The oldest and the youngest of the earlier tickets that a ticket conflicts with. */
+    private static final class Conflicts implements Consumer<NavigableSet<Long>> {
+        private final long ticket;
+        private long oldest;
+        private long youngest;
+
+        Conflicts(long ticket) {
+            this.ticket = ticket;
+            this.oldest = ticket;
+        }
+
+        @Override
+        public void accept(NavigableSet<Long> tickets) {
+            Long before = tickets.lower(ticket);
+            if (before != null) {
+                oldest = Math.min(oldest, tickets.first());
+                youngest = Math.max(youngest, before);
+            }
+        }
+    }
+
+    private final SpanIndex readers = new SpanIndex();
+    private final SpanIndex writers = new SpanIndex();
 
     /** By ticket, which grows with time of arrival: latches held or waited for. */
     private final TreeMap<Long, Held> queue = new TreeMap<>();
@@ -58,27 +86,43 @@ public final class Latches {
                     : request.span();
             (request.isRead() ? reads : writes).add(span);
         }
-        Entered entered = enter(reads, writes);
-        if (batch.requests().get(0) instanceof KvRequest.Export) {
-            // It waits for earlier writes, but later ones do not wait for it: the timestamp cache
-            // has its read time, so they lie above that.
-            Held held = queue.get(entered.ticket());
-            queue.put(entered.ticket(), new Held(List.of(), List.of(), held.waitsFor()));
-        }
-        return entered;
+        // An export waits for earlier writes, but later ones do not wait for it: the timestamp
+        // cache
+        // has its read time, so they lie above that.
+        return enter(reads, writes, !(batch.requests().get(0) instanceof KvRequest.Export));
     }
 
     /** Enters somebody who reads and writes these spans. */
     public Entered enter(List<Span> reads, List<Span> writes) {
-        TreeSet<Long> waitsFor = new TreeSet<>();
-        queue.forEach((ticket, held) -> {
-            if (conflict(held, reads, writes)) {
-                waitsFor.add(ticket);
-            }
-        });
+        return enter(reads, writes, true);
+    }
+
+    private Entered enter(List<Span> reads, List<Span> writes, boolean blocksOthers) {
         long ticket = nextTicket++;
-        queue.put(ticket, new Held(List.copyOf(reads), List.copyOf(writes), waitsFor));
-        return new Entered(ticket, waitsFor.isEmpty() ? ticket : waitsFor.first());
+        Held held = new Held(List.copyOf(reads), List.copyOf(writes), new ArrayList<>());
+        long oldest = follow(ticket, held);
+        queue.put(ticket, held);
+        if (blocksOthers) {
+            reads.forEach(span -> readers.add(span, ticket));
+            writes.forEach(span -> writers.add(span, ticket));
+        }
+        return new Entered(ticket, oldest);
+    }
+
+    /** Queues a ticket behind its youngest conflict. Returns the oldest, or the ticket if none. */
+    private long follow(long ticket, Held held) {
+        Conflicts conflicts = new Conflicts(ticket);
+        for (Span span : held.reads()) {
+            writers.forOverlapping(span, conflicts);
+        }
+        for (Span span : held.writes()) {
+            writers.forOverlapping(span, conflicts);
+            readers.forOverlapping(span, conflicts);
+        }
+        if (conflicts.oldest != ticket) {
+            queue.get(conflicts.youngest).followers().add(ticket);
+        }
+        return conflicts.oldest;
     }
 
     /**
@@ -87,37 +131,25 @@ public final class Latches {
      * @return tickets granted by this, in order of arrival
      */
     public List<Long> release(long ticket) {
-        if (queue.remove(ticket) == null) {
+        Held released = queue.remove(ticket);
+        if (released == null) {
             throw new InvariantViolation("latch ticket " + ticket + " is not held");
         }
+        released.reads().forEach(span -> readers.remove(span, ticket));
+        released.writes().forEach(span -> writers.remove(span, ticket));
         List<Long> granted = new ArrayList<>();
-        queue.tailMap(ticket).forEach((later, held) -> {
-            if (held.waitsFor().remove(ticket) && held.waitsFor().isEmpty()) {
+        for (long later : released.followers()) {
+            Held held = queue.get(later);
+            if (held != null && follow(later, held) == later) {
                 granted.add(later);
             }
-        });
+        }
+        granted.sort(null);
         return granted;
     }
 
     /** Tickets held or waiting. */
     public int size() {
         return queue.size();
-    }
-
-    private static boolean conflict(Held held, List<Span> reads, List<Span> writes) {
-        return overlap(held.writes(), writes)
-                || overlap(held.writes(), reads)
-                || overlap(held.reads(), writes);
-    }
-
-    private static boolean overlap(Collection<Span> some, Collection<Span> others) {
-        for (Span one : some) {
-            for (Span other : others) {
-                if (one.overlaps(other)) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 }

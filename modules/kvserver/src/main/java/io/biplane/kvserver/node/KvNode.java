@@ -80,7 +80,7 @@ public final class KvNode {
         NodeView<TenantDirectory> tenants = new NodeView<>(TenantDirectory.EMPTY);
         ActorRef<KvServerProtocol.Command> kvServer = context.spawn(
                 KvServer.create(new KvServerSetup(
-                        nodes, clock, tenants, config.settings().costs(), services)),
+                        nodes, clock, tenants, settings, config.settings().costs(), services)),
                 "kv-server");
         ActorRef<KvClient.Command> client = context.spawn(
                 KvClient.create(

@@ -15,6 +15,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kernel.trace.TraceName;
+import io.biplane.kv.api.AdmissionSlot;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kvserver.command.ReplicatedCommand;
@@ -47,7 +48,8 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
      * @param requestId echoed in the answer
      */
     @TraceName("replica.execute")
-    public record Execute(BatchRequest batch, long requestId, ActorRef<BatchAnswer> replyTo)
+    public record Execute(
+            BatchRequest batch, long requestId, ActorRef<BatchAnswer> replyTo, AdmissionSlot slot)
             implements Command {}
 
     /** Raft messages from the range's replica on another node, in order. */
@@ -240,6 +242,9 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                                                 start(context, identity, origin, log.contents()))
                                         : Behaviors.same())
                         .onMessage(Command.class, message -> {
+                            if (message instanceof Execute execute) {
+                                execute.slot().release();
+                            }
                             stash.stash(message);
                             return Behaviors.same();
                         })
@@ -352,6 +357,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     private Behavior<Command> gone() {
         return Behaviors.receive(Command.class)
                 .onMessage(Execute.class, execute -> {
+                    execute.slot().release();
                     replica.execute(execute);
                     return Behaviors.same();
                 })
@@ -378,6 +384,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     }
 
     private Behavior<Command> onExecute(Execute execute) {
+        execute.slot().release();
         watched(range, () -> replica.execute(execute));
         return flushLater();
     }

@@ -1,12 +1,15 @@
 package io.biplane.kvserver.replica;
 
 import io.biplane.base.codec.RecordFormat;
+import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.kv.api.Lease;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
@@ -276,7 +279,11 @@ final class Reporter {
                         leasing.isHandingOver()));
     }
 
+    /** From now on the replica's CPU time is that of the tenant whose keys it holds. */
     void available(RangeDescriptor descriptor) {
+        Cores cores = context.services().cores();
+        TenantId owner = TenantKeys.owner(descriptor.span().start());
+        cores.runActorAs(cores.account(owner.value()), Cores.Lane.DIRECT);
         tell(new ReplicaNotice.Available(descriptor));
     }
 

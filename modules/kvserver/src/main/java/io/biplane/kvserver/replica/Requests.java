@@ -414,6 +414,7 @@ final class Requests {
     private void pay(long ticket, Replica.Execute execute, Evaluation evaluation) {
         context.services()
                 .charge(context.costs().evaluationNanos(execute.batch(), evaluation.reply()));
+        execute.slot().onEvaluated(evaluation.reply());
         long missedBytes = context.engine().takeMissedBytes();
         if (missedBytes == 0 && !Buggify.at(BuggifyPoint.REQUEST_READS_DISK)) {
             carryOut(ticket, execute, evaluation);

@@ -22,6 +22,7 @@ import io.biplane.kvserver.log.LogEraser;
 import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.replica.Replica;
 import io.biplane.kvserver.replica.ReplicaContext;
+import io.biplane.kvserver.replica.ReplicaExecutor;
 import io.biplane.kvserver.replica.ReplicaNode;
 import io.biplane.kvserver.replica.ReplicaNotice;
 import io.biplane.kvserver.replica.ReplicaOrigin;
@@ -325,9 +326,7 @@ final class Replicas {
                 .ifPresent(known -> setup.ports()
                         .kvServer()
                         .tell(new KvServerProtocol.ReplicaAvailable(
-                                descriptor,
-                                (batch, requestId, replyTo) -> known.ref()
-                                        .tell(new Replica.Execute(batch, requestId, replyTo)))));
+                                descriptor, new ReplicaExecutor(known.ref(), setup.services()))));
     }
 
     void setDraining(boolean isDraining) {

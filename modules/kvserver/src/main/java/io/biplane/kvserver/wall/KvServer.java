@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
 
 import io.biplane.base.id.RangeId;
 import io.biplane.base.id.TenantId;
@@ -19,8 +20,10 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.kv.server.TenantTraffic;
+import io.biplane.kvserver.admission.Intake;
 import io.biplane.kvserver.change.WallReached;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,18 +35,26 @@ import java.util.function.UnaryOperator;
  * of other nodes ({@link KvServerProtocol.Forwarded}), judges them, and hands them to a replica
  * here or to the peer's kv-server. Answers go straight from the replica to the client.
  *
- * <p>Its maps are its only state: the replicas the store has announced, and counts.
+ * <p>Batches for a replica here pass through the {@link Intake}, where they may wait.
  */
-public final class KvServer extends AbstractBehavior<KvServerProtocol.Command> {
+public final class KvServer extends AbstractBehavior<KvServerProtocol.Command>
+        implements Intake.ServerPort {
     private record Local(RangeDescriptor descriptor, BatchExecutor replica) {}
 
     private final KvServerSetup setup;
     private final ClockDoor door;
+    private final TimerScheduler<KvServerProtocol.Command> timers;
+    private final Intake intake;
     private final TreeMap<RangeId, Local> replicas = new TreeMap<>();
     private final TreeMap<TenantId, TenantTraffic> traffic = new TreeMap<>();
 
-    private KvServer(ActorContext<KvServerProtocol.Command> context, KvServerSetup setup) {
+    private KvServer(
+            ActorContext<KvServerProtocol.Command> context,
+            TimerScheduler<KvServerProtocol.Command> timers,
+            KvServerSetup setup) {
         super(context);
+        this.timers = timers;
+        this.intake = new Intake(setup.services(), setup.settings(), setup.tenants(), this);
         this.setup = setup;
         this.door = new ClockDoor(setup.clock(), setup.services()::emit, KvServerProtocol.SERVICE);
     }
@@ -52,7 +63,7 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command> {
     public static Behavior<KvServerProtocol.Command> create(KvServerSetup setup) {
         return Behaviors.setup(context -> {
             setup.services().transport().bind(KvServerProtocol.SERVICE, context.getSelf());
-            return new KvServer(context, setup);
+            return Behaviors.withTimers(timers -> new KvServer(context, timers, setup));
         });
     }
 
@@ -65,11 +76,12 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command> {
                 .onMessage(KvServerProtocol.ReplicaAvailable.class, this::onReplicaAvailable)
                 .onMessage(KvServerProtocol.ReplicaGone.class, this::onReplicaGone)
                 .onMessage(KvServerProtocol.CountTraffic.class, this::onCountTraffic)
+                .onMessage(KvServerProtocol.LimiterDue.class, due -> onLimiterDue())
                 .build();
     }
 
     private Behavior<KvServerProtocol.Command> onRoute(KvServerProtocol.Route route) {
-        setup.services().charge(setup.costs().rpcNanos());
+        charge(route.batch());
         boolean isRefused = isRefused(route.batch(), route.requestId(), route.replyTo());
         if (setup.services().isMeasuring()) {
             setup.services().measured(new WallReached(route.batch().tenant(), !isRefused));
@@ -78,7 +90,8 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command> {
             return this;
         }
         if (route.target().equals(setup.self())) {
-            serve(route.range(), route.batch(), route.requestId(), route.replyTo());
+            intake.submit(new Intake.Call(
+                    route.range(), route.batch(), route.requestId(), route.replyTo()));
             return this;
         }
         count(route.batch().tenant(), TenantTraffic::sentOn);
@@ -120,14 +133,18 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command> {
     }
 
     private Behavior<KvServerProtocol.Command> onForwarded(KvServerProtocol.Forwarded forwarded) {
-        setup.services().charge(setup.costs().rpcNanos());
+        charge(forwarded.batch());
         if (!door.admits(forwarded.sentAt(), forwarded.from().toString())) {
             BatchReply untrusted = new BatchReply.ClockUntrusted(door.refusal(forwarded.sentAt()));
             forwarded.replyTo().tell(BatchAnswer.of(forwarded.requestId(), untrusted));
             return this;
         }
         if (!isRefused(forwarded.batch(), forwarded.requestId(), forwarded.replyTo())) {
-            serve(forwarded.range(), forwarded.batch(), forwarded.requestId(), forwarded.replyTo());
+            intake.submit(new Intake.Call(
+                    forwarded.range(),
+                    forwarded.batch(),
+                    forwarded.requestId(),
+                    forwarded.replyTo()));
         }
         return this;
     }
@@ -143,16 +160,37 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command> {
         return true;
     }
 
-    private void serve(
-            RangeId range, BatchRequest batch, long requestId, ActorRef<BatchAnswer> replyTo) {
-        Local local = replicas.get(range);
+    private void charge(BatchRequest batch) {
+        setup.services().cores().runTaskAs(intake.accountOf(batch));
+        setup.services().charge(setup.costs().rpcNanos());
+    }
+
+    private Behavior<KvServerProtocol.Command> onLimiterDue() {
+        intake.onTimer();
+        return this;
+    }
+
+    @Override
+    public void setTimer(Duration delay) {
+        timers.startSingleTimer(KvServerProtocol.LimiterDue.INSTANCE, delay);
+    }
+
+    /** After a wait for admission this runs outside the actor's turn, so it uses no context. */
+    @Override
+    public Optional<BatchExecutor> replicaFor(Intake.Call call, boolean hasWaited) {
+        BatchRequest batch = call.batch();
+        if (hasWaited && isRefused(batch, call.requestId(), call.replyTo())) {
+            return Optional.empty();
+        }
+        Local local = replicas.get(call.range());
         if (local == null) {
-            replyTo.tell(
-                    BatchAnswer.of(requestId, new BatchReply.RangeKeyMismatch(knownFor(batch))));
-            return;
+            call.replyTo()
+                    .tell(BatchAnswer.of(
+                            call.requestId(), new BatchReply.RangeKeyMismatch(knownFor(batch))));
+            return Optional.empty();
         }
         count(batch.tenant(), counts -> counts.served(batch.writes()));
-        local.replica().execute(batch, requestId, replyTo);
+        return Optional.of(local.replica());
     }
 
     /** Descriptors of replicas here that hold some key of the batch. */

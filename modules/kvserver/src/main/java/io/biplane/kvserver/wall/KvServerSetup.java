@@ -7,6 +7,7 @@ import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.config.NodeView;
 import io.biplane.kv.server.TenantDirectory;
+import io.biplane.settings.registry.LiveSettings;
 
 /**
  * What a kv-server is made from.
@@ -14,6 +15,7 @@ import io.biplane.kv.server.TenantDirectory;
  * @param nodes who is where, seen from its node
  * @param clock the node's hybrid clock
  * @param tenants what the node knows of the virtual clusters
+ * @param settings the node's cluster settings
  * @param costs CPU time of its work
  * @param services the machine
  */
@@ -21,6 +23,7 @@ public record KvServerSetup(
         AddressBook nodes,
         HybridClock clock,
         NodeView<TenantDirectory> tenants,
+        LiveSettings settings,
         KvCostModel costs,
         HostServices services) {
     NodeId self() {

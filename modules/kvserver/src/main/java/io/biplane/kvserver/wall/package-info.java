@@ -20,8 +20,8 @@
  * <p>Invariants: no batch reaches a replica unjudged; each batch gets at most one answer; the
  * refused are counted.
  *
- * <p>Left out: rate limits and admission control; who decides service modes and capabilities (the
- * cluster sets {@link io.biplane.kv.server.TenantDirectory} in a {@code NodeView}).
+ * <p>Left out: who decides service modes and capabilities (the cluster sets
+ * {@link io.biplane.kv.server.TenantDirectory} in a {@code NodeView}).
  *
  * <p>Sources: docs/reference/virtual-clusters.md §1, §4, §7 (texts, capability table); CockroachDB
  * {@code rpc/auth_tenant.go}, {@code tenantcapabilitiesauthorizer}.

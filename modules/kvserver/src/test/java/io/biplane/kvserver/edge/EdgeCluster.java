@@ -163,8 +163,13 @@ final class EdgeCluster implements AutoCloseable {
                         book,
                         services,
                         end::tell));
-        KvServerSetup server =
-                new KvServerSetup(book, clock, tenants, KvCostModel.defaults(), services);
+        KvServerSetup server = new KvServerSetup(
+                book,
+                clock,
+                tenants,
+                new LiveSettings(SettingsSnapshot.EMPTY),
+                KvCostModel.defaults(),
+                services);
         ActorRef<KvServerProtocol.Command> kvServer =
                 context.spawn(KvServer.create(server), "kv-server");
         for (RangeDescriptor range : ranges.on(self)) {

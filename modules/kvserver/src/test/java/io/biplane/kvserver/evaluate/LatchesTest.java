@@ -61,6 +61,51 @@ class LatchesTest {
         }
     }
 
+    @Test
+    void grants_are_those_of_comparing_each_ticket_with_all_earlier_ones() {
+        SimRandom random = new SimRandom(4, "latches");
+        Latches latches = new Latches();
+        TreeMap<Long, List<List<Span>>> entered = new TreeMap<>();
+        TreeSet<Long> granted = new TreeSet<>();
+        for (int i = 0; i < 3000; i++) {
+            if (entered.size() < 2 || random.chance(0.55) && entered.size() < 25) {
+                List<List<Span>> spans = List.of(spans(random), spans(random));
+                Latches.Entered one = latches.enter(spans.get(0), spans.get(1));
+                entered.put(one.ticket(), spans);
+                assertThat(one.first()).isEqualTo(oldestConflict(entered, one.ticket()));
+                if (one.granted()) {
+                    granted.add(one.ticket());
+                }
+            } else {
+                long ticket = new ArrayList<>(entered.keySet()).get(random.nextInt(entered.size()));
+                entered.remove(ticket);
+                List<Long> due = entered.keySet().stream()
+                        .filter(each ->
+                                !granted.contains(each) && oldestConflict(entered, each) == each)
+                        .toList();
+                assertThat(latches.release(ticket)).isEqualTo(due);
+                granted.addAll(due);
+            }
+        }
+    }
+
+    private static long oldestConflict(TreeMap<Long, List<List<Span>>> entered, long ticket) {
+        List<List<Span>> own = entered.get(ticket);
+        for (var earlier : entered.headMap(ticket).entrySet()) {
+            List<List<Span>> other = earlier.getValue();
+            if (meet(own.get(1), other.get(0))
+                    || meet(own.get(1), other.get(1))
+                    || meet(own.get(0), other.get(1))) {
+                return earlier.getKey();
+            }
+        }
+        return ticket;
+    }
+
+    private static boolean meet(List<Span> some, List<Span> others) {
+        return some.stream().anyMatch(one -> others.stream().anyMatch(one::overlaps));
+    }
+
     private static List<Span> spans(SimRandom random) {
         List<Span> spans = new ArrayList<>();
         for (int i = random.nextInt(3); i > 0; i--) {

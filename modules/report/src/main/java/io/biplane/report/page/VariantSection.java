@@ -7,6 +7,7 @@ import io.biplane.report.picture.PathPicture;
 import io.biplane.report.picture.RatePicture;
 import io.biplane.report.picture.RawLatencyPicture;
 import io.biplane.report.picture.SeriesPicture;
+import io.biplane.report.picture.TenantSharePicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
@@ -62,6 +63,7 @@ final class VariantSection {
         lanes(Lane.Kind.LEADER, "Raft leaders");
         lanes(Lane.Kind.DESCRIPTOR_LEASE, "Descriptor leases that schema changes wait for");
         UseTable.write(variant, html);
+        tenantShares();
         lanes(Lane.Kind.DISK, "Disks");
         lanes(Lane.Kind.PROCESSOR, "Processors");
         lanes(Lane.Kind.CONNECTIONS, "Client sessions per node");
@@ -71,6 +73,19 @@ final class VariantSection {
             html.raw("<h3>Close up</h3>\n");
             closeUps.forEach(html::chart);
         }
+    }
+
+    private void tenantShares() {
+        TenantSharePicture shares = new TenantSharePicture(variant, axis);
+        if (shares.isEmpty()) {
+            return;
+        }
+        html.raw("<h3>CPU share per virtual cluster</h3>\n");
+        html.chart(shares.drawCpu());
+        html.raw("<h3>Queueing time per virtual cluster</h3>\n");
+        html.chart(shares.drawQueueing());
+        html.raw("<p>The mean wait of a SQL task or KV batch for a core, admission control or the"
+                + " rate limiter.</p>\n");
     }
 
     /** Titles and causes are text of the page, which wraps at any width. */

@@ -292,12 +292,16 @@ class ConsoleTest {
                         List.of(
                                 new MachineUse(
                                         "n1",
+                                        4,
                                         new MachineUse.Use(0.41, 0.97),
-                                        new MachineUse.Use(0.02, 0.05)),
+                                        new MachineUse.Use(0.02, 0.05),
+                                        List.of()),
                                 new MachineUse(
                                         "n2",
+                                        4,
                                         new MachineUse.Use(0.11, 0.13),
-                                        new MachineUse.Use(0.02, 0.05))),
+                                        new MachineUse.Use(0.02, 0.05),
+                                        List.of())),
                         ChangesSeen.NONE,
                         Map.of()),
                 new Details(operations(), List.of(), MessageLog.NONE));

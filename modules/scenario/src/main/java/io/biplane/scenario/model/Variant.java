@@ -1,5 +1,6 @@
 package io.biplane.scenario.model;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -38,8 +39,15 @@ public record Variant(List<Choice> choices, String fileName) {
         return choices.stream().map(Choice::label).collect(Collectors.joining(","));
     }
 
-    /** Whether exactly this is one of its choices: {@code clients=1} is not {@code clients=16}. */
+    /**
+     * Whether exactly this is one of its choices, or several of them joined by commas:
+     * {@code clients=1} is not {@code clients=16}.
+     */
     public boolean has(String choice) {
+        return hasOne(choice) || Arrays.stream(choice.split(",", -1)).allMatch(this::hasOne);
+    }
+
+    private boolean hasOne(String choice) {
         return choices.stream().anyMatch(own -> own.label().equals(choice));
     }
 

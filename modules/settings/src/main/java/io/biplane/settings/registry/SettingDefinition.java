@@ -72,7 +72,19 @@ public record SettingDefinition(
         if (name.equals(SettingNames.WORKMEM) && SettingText.bytes(value) <= 0) {
             throw new IllegalArgumentException("cannot be set to a non-positive value: " + value);
         }
+        if (name.startsWith(RateLimits.PREFIX) && !value.equals(defaultValue)) {
+            checkRateLimit(Double.parseDouble(value));
+        }
         return value;
+    }
+
+    /** The default rate is the only negative one; it counts per vCPU. */
+    private void checkRateLimit(double number) {
+        boolean isCost = name.contains("_cost");
+        if (!(number >= (isCost ? 0 : 0.001) && number <= 1e9)) {
+            throw new IllegalArgumentException("must be from " + (isCost ? "0" : "0.001")
+                    + " to 1000000000, or the default " + defaultValue);
+        }
     }
 
     /** The word of an enumeration that is given as itself or as its number. */

@@ -3,6 +3,7 @@ package io.biplane.sqlserver.control;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.settings.registry.ActingSettings;
+import io.biplane.settings.registry.RateLimits;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
@@ -46,6 +47,7 @@ final class ClusterSettingStatements {
         if (setting.name().equals(SettingNames.VERSION)) {
             return VersionStatements.raise(context, value);
         }
+        SettingRules.checkRateLimits(setting, value, server.settings());
         Optional<String> preserved =
                 value.filter(any -> setting.name().equals(SettingNames.PRESERVE_DOWNGRADE));
         preserved.ifPresent(version -> VersionStatements.checkPreserved(version, server.version()));
@@ -83,9 +85,21 @@ final class ClusterSettingStatements {
     }
 
     /** Tells a client that the value it has set changes nothing. */
-    static Optional<Notice> notice(ControlStatement.SetClusterSetting statement) {
+    static Optional<Notice> notice(
+            ServerView server, ControlStatement.SetClusterSetting statement) {
         String name =
                 SettingsRegistry.instance().require(statement.setting().text()).name();
+        if (name.startsWith(RateLimits.PREFIX)
+                && statement.value().isPresent()
+                && server.policy().grantsAllToShared(server.storageVersion())) {
+            return Optional.of(new Notice(
+                    Notice.Severity.NOTICE,
+                    SqlError.of(
+                                    SqlState.SUCCESSFUL_COMPLETION,
+                                    "setting \"" + name + "\" is stored, but "
+                                            + RateLimits.SHARED_IS_EXEMPT)
+                            .hint("Run with enforce_capabilities (--enforce-capabilities).")));
+        }
         return statement
                 .value()
                 .flatMap(value -> ActingSettings.instance().waitsFor(name))

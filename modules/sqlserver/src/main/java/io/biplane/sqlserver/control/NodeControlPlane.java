@@ -229,7 +229,7 @@ public final class NodeControlPlane
     @Override
     public Optional<Notice> notice(ControlStatement statement) {
         return statement instanceof ControlStatement.SetClusterSetting set
-                ? ClusterSettingStatements.notice(set)
+                ? ClusterSettingStatements.notice(context.server(), set)
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.settings.registry.RateLimits;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
@@ -133,6 +134,20 @@ public final class SettingRules {
             });
         }
         return value;
+    }
+
+    /** Refuses a value, or a reset, with which the rate limiter's burst is below one request. */
+    static void checkRateLimits(
+            SettingDefinition setting, Optional<String> value, SettingsSnapshot settings) {
+        if (!setting.name().startsWith(RateLimits.PREFIX)) {
+            return;
+        }
+        double next = Double.parseDouble(value.orElse(setting.defaultValue()));
+        RateLimits.of(each -> each.name().equals(setting.name()) ? next : each.in(settings))
+                .problem()
+                .ifPresent(why -> {
+                    throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, why);
+                });
     }
 
     private static SqlException unknown(String name) {

@@ -28,12 +28,15 @@ public record TenantPolicy(boolean enforcesCapabilities, boolean isLimitedToOne)
     /** Source: cockroachdb/cockroach#119211. */
     private static final ClusterVersion SHARED_HAS_ALL = new ClusterVersion(24, 1);
 
+    /** Whether a shared service has every capability at a storage cluster version. */
+    boolean grantsAllToShared(ClusterVersion version) {
+        return !enforcesCapabilities && version.isAtLeast(SHARED_HAS_ALL);
+    }
+
     /** What the kv-server goes by for a virtual cluster, at a storage cluster version. */
     TenantAccess access(TenantRecord tenant, ClusterVersion version) {
         ServiceMode mode = tenant.serviceMode();
-        return mode == ServiceMode.SHARED
-                        && !enforcesCapabilities
-                        && version.isAtLeast(SHARED_HAS_ALL)
+        return mode == ServiceMode.SHARED && grantsAllToShared(version)
                 ? TenantAccess.unrestricted(mode)
                 : tenant.capabilities().access(mode);
     }

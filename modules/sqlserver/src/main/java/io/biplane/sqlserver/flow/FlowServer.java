@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.actor.ReceiveByClass;
+import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.trace.TraceName;
@@ -141,8 +142,10 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
 
     /** A flow server, bound to the network until it stops. */
     public static Behavior<Command> create(Setup setup) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new FlowServer(context, timers, setup)));
+        return Behaviors.setup(context -> {
+            setup.kv().runActorAs(setup.services(), Cores.Lane.GATED_FIRST);
+            return Behaviors.withTimers(timers -> new FlowServer(context, timers, setup));
+        });
     }
 
     @Override

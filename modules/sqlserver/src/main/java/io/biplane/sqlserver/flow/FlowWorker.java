@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 
 import io.biplane.kernel.actor.ReceiveByClass;
+import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
@@ -108,6 +109,7 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
     static Behavior<Command> create(Setup setup) {
         return Behaviors.setup(context -> {
             FlowWorker worker = new FlowWorker(context, setup);
+            setup.kv().runActorAs(setup.services(), Cores.Lane.GATED);
             setup.services().charge(setup.costs().flowNanos());
             worker.goOn();
             return worker;

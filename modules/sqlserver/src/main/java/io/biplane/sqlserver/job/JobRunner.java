@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
 import io.biplane.kernel.actor.ReceiveByClass;
+import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.sql.error.SqlError;
@@ -75,6 +76,7 @@ public final class JobRunner extends AbstractBehavior<JobRunner.Command> {
             ActorRef<Stopped> registry) {
         super(context);
         this.registry = registry;
+        setup.kv().runActorAs(setup.server().services(), Cores.Lane.GATED);
         this.kv =
                 new KvPort(setup.kv(), context.messageAdapter(BatchAnswer.class, KvAnswered::new));
         this.coordinator = new CoordinatorClient(

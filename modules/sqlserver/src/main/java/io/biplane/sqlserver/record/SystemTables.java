@@ -5,6 +5,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.SqlType;
@@ -20,7 +21,7 @@ public final class SystemTables {
     private static final long TENANTS = 8;
     private static final long MIGRATIONS = 40;
     private static final long STATEMENT_STATISTICS = 42;
-    private static final long SQL_INSTANCES = 46;
+    private static final long SQL_INSTANCES = TenantKeys.SQL_INSTANCES_TABLE_ID;
     private static final long TENANT_SETTINGS = 50;
     /**
      * Under which tenant id an override for all stands. Source: docs/reference/virtual-clusters.md

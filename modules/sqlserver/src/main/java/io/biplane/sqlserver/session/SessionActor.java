@@ -12,6 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.actor.ReceiveByClass;
+import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.route.KvClient;
@@ -182,6 +183,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     }
 
     private void begin() {
+        setup.kv().runActorAs(services(), Cores.Lane.GATED);
         services().charge(setup.costs().login().connectNanos());
         services().emit(new SqlServerChange.SessionOpened(setup.server().name(), client.name()));
         log.onConnected();

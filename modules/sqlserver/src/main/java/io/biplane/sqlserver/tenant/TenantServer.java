@@ -11,6 +11,8 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Key;
 import io.biplane.kernel.actor.ReceiveByClass;
+import io.biplane.kernel.host.Cores;
+import io.biplane.kernel.host.CpuAccount;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
@@ -115,6 +117,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.setup = setup;
         this.parent = parent;
         setup.services().measured(new ServerMeasurement.Starting(tenant.id(), tenant.name()));
+        CpuAccount account = setup.services().cores().account(tenant.id().value());
+        account.rename(tenant.name());
+        setup.services().cores().runActorAs(account, Cores.Lane.DIRECT);
         this.state = new ServerState(setup, tenant, initial);
         ActorRef<KvClient.Command> client = context.spawn(
                 setup.storage().client().apply(tenant.id(), state.live()), "kv-client");

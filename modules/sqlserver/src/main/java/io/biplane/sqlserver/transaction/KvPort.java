@@ -8,6 +8,8 @@ import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.host.Cores;
+import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
@@ -77,7 +79,12 @@ public final class KvPort implements KvConnection {
             long maxOffsetNanos,
             ProcessIds ids,
             DescriptorLeases leases,
-            Supplier<SettingsSnapshot> settings) {}
+            Supplier<SettingsSnapshot> settings) {
+        /** Counts the running actor's CPU time as the tenant's. */
+        public void runActorAs(HostServices services, Cores.Lane lane) {
+            services.cores().runActorAs(services.cores().account(tenant.value()), lane);
+        }
+    }
 
     /** @param answers reference to the owning actor that brings answers to {@link #onAnswer} */
     public KvPort(Setup setup, ActorRef<BatchAnswer> answers) {

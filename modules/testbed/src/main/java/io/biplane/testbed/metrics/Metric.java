@@ -74,6 +74,33 @@ public enum Metric {
     RANGE_SPLITS(Scope.NODE, Type.COUNTER, "Range splits"),
     RANGE_SNAPSHOTS_GENERATED(Scope.NODE, Type.COUNTER, "Snapshots generated"),
     RANGE_SNAPSHOTS_SENT_BYTES(Scope.NODE, Type.COUNTER, "Bytes of the snapshots generated"),
+    ADMISSION_REQUESTED_KV(Scope.NODE, Type.COUNTER, "KV batches that asked for admission"),
+    ADMISSION_ADMITTED_KV(Scope.NODE, Type.COUNTER, "KV batches admitted"),
+    ADMISSION_WAIT_DURATIONS_KV(
+            Scope.NODE, Type.HISTOGRAM, "Wait of KV batches for admission, in nanoseconds"),
+    ADMISSION_WAIT_QUEUE_LENGTH_KV(Scope.NODE, Type.GAUGE, "KV batches that wait for admission"),
+    ADMISSION_WAIT_DURATIONS_SQL_KV_RESPONSE(
+            Scope.NODE, Type.HISTOGRAM, "Wait of the SQL tasks that were queued, in nanoseconds"),
+    ADMISSION_WAIT_QUEUE_LENGTH_SQL_KV_RESPONSE(
+            Scope.NODE, Type.GAUGE, "SQL tasks that wait for admission"),
+    ADMISSION_GRANTER_TOTAL_SLOTS_KV(Scope.NODE, Type.GAUGE, "Slots for KV batches"),
+    ADMISSION_GRANTER_USED_SLOTS_KV(Scope.NODE, Type.GAUGE, "Slots that KV batches hold"),
+    KV_TENANT_RATE_LIMIT_NUM_TENANTS(
+            Scope.NODE, Type.GAUGE, "Virtual clusters that have been rate limited"),
+    KV_TENANT_RATE_LIMIT_CURRENT_BLOCKED(
+            Scope.NODE, Type.GAUGE, "Batches that wait for the rate limiter"),
+    KV_TENANT_RATE_LIMIT_READ_BATCHES_ADMITTED(
+            Scope.NODE, Type.COUNTER, "Read batches that passed the rate limiter"),
+    KV_TENANT_RATE_LIMIT_READ_REQUESTS_ADMITTED(
+            Scope.NODE, Type.COUNTER, "Read requests that passed the rate limiter"),
+    KV_TENANT_RATE_LIMIT_READ_BYTES_ADMITTED(
+            Scope.NODE, Type.COUNTER, "Read bytes that passed the rate limiter"),
+    KV_TENANT_RATE_LIMIT_WRITE_BATCHES_ADMITTED(
+            Scope.NODE, Type.COUNTER, "Write batches that passed the rate limiter"),
+    KV_TENANT_RATE_LIMIT_WRITE_REQUESTS_ADMITTED(
+            Scope.NODE, Type.COUNTER, "Write requests that passed the rate limiter"),
+    KV_TENANT_RATE_LIMIT_WRITE_BYTES_ADMITTED(
+            Scope.NODE, Type.COUNTER, "Write bytes that passed the rate limiter"),
     RAFT_TIMEOUTCAMPAIGN(Scope.NODE, Type.COUNTER, "Elections begun"),
     RAFT_TRANSPORT_RCVD(Scope.NODE, Type.COUNTER, "Messages received by the Raft transport"),
     RAFT_RCVD_APP(Scope.NODE, Type.COUNTER, "Raft appends received"),

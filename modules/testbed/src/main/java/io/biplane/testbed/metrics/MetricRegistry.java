@@ -5,6 +5,7 @@ import io.biplane.kernel.network.PacketView;
 import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.store.RaftEnvelope;
@@ -127,6 +128,8 @@ public final class MetricRegistry {
             server(host, SYSTEM).ifPresent(server -> server.onReplication(stream));
         } else if (measurement instanceof LeaseMeasurement.Campaigned && cluster.has(host)) {
             process(host).store().onCampaign();
+        } else if (measurement instanceof AdmissionMeasurement admission && cluster.has(host)) {
+            process(host).store().onAdmission(admission);
         }
     }
 

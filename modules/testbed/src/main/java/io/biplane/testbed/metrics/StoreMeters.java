@@ -1,6 +1,7 @@
 package io.biplane.testbed.metrics;
 
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.command.Outgoing;
 import io.biplane.kvserver.store.RaftEnvelope;
@@ -29,6 +30,36 @@ final class StoreMeters {
             meters.add(Metric.LIVENESS_HEARTBEATFAILURES, 1);
         } else if (change instanceof KvServerChange.EpochBumped) {
             meters.add(Metric.LIVENESS_EPOCHINCREMENTS, 1);
+        }
+    }
+
+    void onAdmission(AdmissionMeasurement measurement) {
+        if (measurement instanceof AdmissionMeasurement.Requested) {
+            meters.add(Metric.ADMISSION_REQUESTED_KV, 1);
+        } else if (measurement instanceof AdmissionMeasurement.Admitted admitted) {
+            meters.add(Metric.ADMISSION_ADMITTED_KV, admitted.isBatch() ? 1 : 0);
+            meters.observe(
+                    admitted.isBatch()
+                            ? Metric.ADMISSION_WAIT_DURATIONS_KV
+                            : Metric.ADMISSION_WAIT_DURATIONS_SQL_KV_RESPONSE,
+                    admitted.waitedNanos());
+        } else if (measurement instanceof AdmissionMeasurement.Queues queues) {
+            meters.set(Metric.ADMISSION_WAIT_QUEUE_LENGTH_KV, queues.batches());
+            meters.set(Metric.ADMISSION_WAIT_QUEUE_LENGTH_SQL_KV_RESPONSE, queues.tasks());
+            meters.set(Metric.ADMISSION_GRANTER_USED_SLOTS_KV, queues.usedSlots());
+            meters.set(Metric.ADMISSION_GRANTER_TOTAL_SLOTS_KV, queues.totalSlots());
+        } else if (measurement instanceof AdmissionMeasurement.Buckets buckets) {
+            meters.set(Metric.KV_TENANT_RATE_LIMIT_NUM_TENANTS, buckets.tenants());
+            meters.set(Metric.KV_TENANT_RATE_LIMIT_CURRENT_BLOCKED, buckets.blocked());
+        } else if (measurement instanceof AdmissionMeasurement.Read read) {
+            meters.add(Metric.KV_TENANT_RATE_LIMIT_READ_BYTES_ADMITTED, read.bytes());
+        } else if (measurement instanceof AdmissionMeasurement.Passed passed && passed.writes()) {
+            meters.add(Metric.KV_TENANT_RATE_LIMIT_WRITE_BATCHES_ADMITTED, 1);
+            meters.add(Metric.KV_TENANT_RATE_LIMIT_WRITE_REQUESTS_ADMITTED, passed.requests());
+            meters.add(Metric.KV_TENANT_RATE_LIMIT_WRITE_BYTES_ADMITTED, passed.writtenBytes());
+        } else if (measurement instanceof AdmissionMeasurement.Passed passed) {
+            meters.add(Metric.KV_TENANT_RATE_LIMIT_READ_BATCHES_ADMITTED, 1);
+            meters.add(Metric.KV_TENANT_RATE_LIMIT_READ_REQUESTS_ADMITTED, passed.requests());
         }
     }
 

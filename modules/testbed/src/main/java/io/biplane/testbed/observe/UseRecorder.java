@@ -1,9 +1,11 @@
 package io.biplane.testbed.observe;
 
+import io.biplane.kernel.host.CpuAccount;
 import io.biplane.kernel.sim.Host;
 import io.biplane.testbed.result.MachineUse;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,7 +41,15 @@ final class UseRecorder {
         }
     }
 
-    private record Machine(int cores, long sinceNanos, Part processors, Part disk) {}
+    private record Machine(
+            int cores,
+            long sinceNanos,
+            Part processors,
+            Part disk,
+            Map<CpuAccount, List<Reading>> accounts) {}
+
+    /** An account's totals at a full second. */
+    private record Reading(long second, long busyNanos, long waitedNanos, long waits) {}
 
     /** Looks at the machines, at each full second from the first on. */
     void look(long atNanos, List<Host> hosts) {
@@ -51,10 +61,26 @@ final class UseRecorder {
             long moved = host.disk().busyNanos();
             Machine known = machines.putIfAbsent(
                     host.name(),
-                    new Machine(host.cpu().cores(), atNanos, new Part(charged), new Part(moved)));
+                    new Machine(
+                            host.cpu().cores(),
+                            atNanos,
+                            new Part(charged),
+                            new Part(moved),
+                            new LinkedHashMap<>()));
             if (known != null) {
                 known.processors().second(charged);
                 known.disk().second(moved);
+            }
+            long second = atNanos / SECOND_NANOS;
+            for (CpuAccount account : host.cpu().accounts()) {
+                List<Reading> readings = machines.get(host.name())
+                        .accounts()
+                        .computeIfAbsent(account, first -> new ArrayList<>());
+                if (readings.isEmpty() && known != null) {
+                    readings.add(new Reading(second - 1, 0, 0, 0));
+                }
+                readings.add(new Reading(
+                        second, account.busyNanos(), account.waitedNanos(), account.waitCount()));
             }
         }
     }
@@ -67,9 +93,28 @@ final class UseRecorder {
             long runNanos = last - machine.sinceNanos();
             uses.add(new MachineUse(
                     name,
+                    machine.cores(),
                     machine.processors().use(runNanos, machine.cores()),
-                    machine.disk().use(runNanos, 1)));
+                    machine.disk().use(runNanos, 1),
+                    tenants(machine)));
         });
         return uses;
+    }
+
+    private static List<MachineUse.TenantSecond> tenants(Machine machine) {
+        List<MachineUse.TenantSecond> seconds = new ArrayList<>();
+        machine.accounts().forEach((account, readings) -> {
+            for (int i = 1; i < readings.size(); i++) {
+                Reading from = readings.get(i - 1);
+                Reading to = readings.get(i);
+                seconds.add(new MachineUse.TenantSecond(
+                        account.name(),
+                        from.second(),
+                        to.busyNanos() - from.busyNanos(),
+                        to.waitedNanos() - from.waitedNanos(),
+                        to.waits() - from.waits()));
+            }
+        });
+        return seconds;
     }
 }

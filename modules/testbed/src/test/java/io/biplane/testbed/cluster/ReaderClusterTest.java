@@ -14,6 +14,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.kv.api.AdmissionSlot;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
@@ -149,7 +150,8 @@ class ReaderClusterTest {
                                             Timestamp.ZERO,
                                             List.of(request)),
                                     1,
-                                    replyTo)));
+                                    replyTo,
+                                    AdmissionSlot.NONE)));
             Key standby = TenantKeys.table(new TenantId(3), 104);
             Key other = TenantKeys.table(new TenantId(5), 104);
 

@@ -20,6 +20,7 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -204,7 +205,7 @@ final class ExpectBinder {
      */
     private boolean isOfKeyWithOneValue(String label) {
         String name = label.substring(0, Math.max(0, label.indexOf('=')));
-        boolean isOfOneKey = !label.matches(".*(,| with ).*=.*");
+        boolean isOfOneKey = !label.matches(".* with .*=.*");
         return isOfOneKey
                 && variants.stream()
                                 .flatMap(one -> one.choices().stream())
@@ -233,7 +234,7 @@ final class ExpectBinder {
             meant.add(label);
             return;
         }
-        if (isOfKeyWithOneValue(label)) {
+        if (Arrays.stream(label.split(",(?=[^,=]+=)")).anyMatch(this::isOfKeyWithOneValue)) {
             passedOver.putIfAbsent(label.substring(0, label.indexOf('=') + 1), position);
             known.context().passOver(position, label);
             return;

@@ -208,6 +208,7 @@ public final class ScenarioBinder {
         SettingCheck check = new SettingCheck(context);
         for (ClusterSpec cluster : scenario.clusters()) {
             check.noteMisplaced(scenario, cluster);
+            check.checkRateLimits(cluster);
             check.noteReplication(scenario, cluster);
             check.noteTwoNodes(scenario, cluster);
             check.noteLostDisks(scenario, cluster);

@@ -17,6 +17,7 @@ import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.settings.registry.ActingSettings;
+import io.biplane.settings.registry.RateLimits;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
@@ -189,6 +190,38 @@ final class SettingCheck {
                                 + loaded.get() + "'");
             }
         }
+    }
+
+    /** Reports a cluster's initial rate limits if they contradict each other. */
+    void checkRateLimits(ClusterSpec cluster) {
+        List<SettingSpec> written = cluster.settings().stream()
+                .filter(setting -> setting.name().startsWith(RateLimits.PREFIX))
+                .toList();
+        if (written.isEmpty()) {
+            return;
+        }
+        SourcePosition position = written.get(0).position();
+        try {
+            RateLimits.of(setting -> initial(setting.name(), written))
+                    .problem()
+                    .ifPresent(why -> context.report(position, Problem.Kind.MEANING, why));
+        } catch (IllegalArgumentException reported) {
+            return;
+        }
+        if (!cluster.enforcesCapabilities()
+                && cluster.version().isAtLeast(RateLimits.SHARED_EXEMPT_SINCE)) {
+            context.note(
+                    position, RateLimits.SHARED_IS_EXEMPT + "; set 'enforce_capabilities: true'");
+        }
+    }
+
+    private static double initial(String name, List<SettingSpec> written) {
+        SettingDefinition definition = SettingsRegistry.instance().require(name);
+        return Double.parseDouble(written.stream()
+                .filter(setting -> setting.name().equals(name))
+                .findFirst()
+                .map(setting -> definition.canonical(setting.value()))
+                .orElse(definition.defaultValue()));
     }
 
     private static boolean hasLoad(Scenario scenario, String virtualCluster) {

@@ -1,0 +1,130 @@
+package io.biplane.kvserver.admission;
+
+import io.biplane.base.id.TenantId;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * A node's token bucket for each tenant, with the work that waits for tokens. Pure: the caller
+ * passes the time in and sets the timer.
+ *
+ * <p>Work that costs more than a bucket holds passes when the bucket is full, and leaves a debt.
+ */
+final class TenantRateLimiter<T> {
+    private static final double SECOND_NANOS = 1e9;
+
+    /** The longest time until waiting work sees new settings or a new exemption. */
+    static final long RECHECK_NANOS = 1_000_000_000L;
+
+    /**
+     * @param rate units per second
+     * @param burst units that a bucket holds
+     */
+    record Limit(double rate, double burst) {}
+
+    private record Priced<T>(T work, double cost) {}
+
+    private static final class Bucket<T> {
+        private final PriorityLine<Priced<T>> line = new PriorityLine<>();
+        /** Full at first, whatever the limit. */
+        private double tokens = Double.MAX_VALUE;
+
+        private long filledAtNanos;
+
+        void fill(Limit limit, long nowNanos) {
+            double earned = limit.rate() * Math.max(0, nowNanos - filledAtNanos) / SECOND_NANOS;
+            tokens = Math.min(limit.burst(), tokens + earned);
+            filledAtNanos = Math.max(filledAtNanos, nowNanos);
+        }
+
+        /** Zero or less if the work can pass. */
+        double missing(double cost, Limit limit) {
+            return Math.min(cost, limit.burst()) - tokens;
+        }
+    }
+
+    private final TreeMap<TenantId, Bucket<T>> buckets = new TreeMap<>();
+    private final Supplier<Limit> limits;
+    private int blocked;
+
+    TenantRateLimiter(Supplier<Limit> limits) {
+        this.limits = limits;
+    }
+
+    /** Takes the tokens and returns true, or queues the work for {@link #takeDue}. */
+    boolean tryPass(TenantId tenant, Priority priority, double cost, T work, long nowNanos) {
+        Limit limit = limits.get();
+        Bucket<T> bucket = buckets.computeIfAbsent(tenant, first -> new Bucket<>());
+        bucket.fill(limit, nowNanos);
+        if (bucket.line.isEmpty() && bucket.missing(cost, limit) <= 0) {
+            bucket.tokens -= cost;
+            return true;
+        }
+        bucket.line.add(new Priced<>(work, cost), priority, nowNanos);
+        blocked++;
+        return false;
+    }
+
+    /** Charges for work that has passed, such as the bytes that it has read. */
+    void charge(TenantId tenant, double cost, long nowNanos) {
+        Bucket<T> bucket = buckets.get(tenant);
+        if (bucket != null) {
+            bucket.fill(limits.get(), nowNanos);
+            bucket.tokens -= cost;
+        }
+    }
+
+    /** Removes the work that has its tokens, and the work that {@code isFree} of charge by now. */
+    List<T> takeDue(Predicate<T> isFree, long nowNanos) {
+        Limit limit = limits.get();
+        List<T> due = new ArrayList<>();
+        for (Bucket<T> bucket : buckets.values()) {
+            bucket.fill(limit, nowNanos);
+            for (PriorityLine.Entry<Priced<T>> next = bucket.line.peek(nowNanos);
+                    next != null;
+                    next = bucket.line.peek(nowNanos)) {
+                Priced<T> priced = next.work();
+                if (!isFree.test(priced.work())) {
+                    if (bucket.missing(priced.cost(), limit) > 0) {
+                        break;
+                    }
+                    bucket.tokens -= priced.cost();
+                }
+                bucket.line.remove(next);
+                due.add(priced.work());
+            }
+        }
+        blocked -= due.size();
+        return due;
+    }
+
+    /** When to call {@link #takeDue} next; {@link Long#MAX_VALUE} if nothing waits. */
+    long deadlineNanos(long nowNanos) {
+        Limit limit = limits.get();
+        long deadline = Long.MAX_VALUE;
+        for (Bucket<T> bucket : buckets.values()) {
+            PriorityLine.Entry<Priced<T>> next = bucket.line.peek(nowNanos);
+            if (next != null) {
+                bucket.fill(limit, nowNanos);
+                double nanos =
+                        bucket.missing(next.work().cost(), limit) / limit.rate() * SECOND_NANOS;
+                deadline = Math.min(
+                        deadline,
+                        nowNanos + (long) Math.max(1, Math.min(RECHECK_NANOS, nanos + 1)));
+            }
+        }
+        return deadline;
+    }
+
+    int blocked() {
+        return blocked;
+    }
+
+    int tenants() {
+        return buckets.size();
+    }
+}

@@ -1,0 +1,44 @@
+package io.biplane.kvserver.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.base.id.TenantId;
+
+import org.junit.jupiter.api.Test;
+
+class TenantRateLimiterTest {
+    private static final long MILLI = 1_000_000L;
+    private static final TenantId ONE = new TenantId(3);
+
+    private final TenantRateLimiter<String> limiter =
+            new TenantRateLimiter<>(() -> new TenantRateLimiter.Limit(10, 2));
+
+    private boolean pass(String work, Priority priority, double cost) {
+        return limiter.tryPass(ONE, priority, cost, work, 0);
+    }
+
+    @Test
+    void a_burst_passes_and_the_rest_follows_at_the_rate_by_priority() {
+        assertThat(pass("a", Priority.NORMAL, 2)).isTrue();
+        assertThat(pass("b", Priority.NORMAL, 1)).isFalse();
+        assertThat(pass("c", Priority.HIGH, 1)).isFalse();
+        assertThat(limiter.tryPass(new TenantId(4), Priority.NORMAL, 1, "other", 0))
+                .isTrue();
+        long due = limiter.deadlineNanos(0);
+        assertThat(due / MILLI).isEqualTo(100);
+        assertThat(limiter.takeDue(any -> false, due - MILLI)).isEmpty();
+        assertThat(limiter.takeDue(any -> false, due + 1)).containsExactly("c");
+        assertThat(limiter.takeDue(any -> false, 201 * MILLI)).containsExactly("b");
+        assertThat(limiter.deadlineNanos(201 * MILLI)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void work_above_the_burst_passes_and_leaves_a_debt_that_an_exemption_ends() {
+        assertThat(pass("large", Priority.NORMAL, 101)).isTrue();
+        assertThat(pass("small", Priority.NORMAL, 1)).isFalse();
+        assertThat(limiter.deadlineNanos(0)).isEqualTo(TenantRateLimiter.RECHECK_NANOS);
+        assertThat(limiter.takeDue(any -> false, 9_900 * MILLI)).isEmpty();
+        assertThat(limiter.takeDue(any -> true, 9_900 * MILLI)).containsExactly("small");
+        assertThat(limiter.blocked()).isZero();
+    }
+}
