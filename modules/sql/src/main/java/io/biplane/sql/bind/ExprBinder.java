@@ -12,6 +12,8 @@ import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.RegularExpression;
 import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.scalar.Scalars;
+import io.biplane.sql.scalar.SimpleCase;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
@@ -392,15 +394,19 @@ final class ExprBinder {
         List<Expr> places = new ArrayList<>();
         Optional<Scalar> operand = choice.operand().map(this::bind);
         RowBinder.checkRepeated(operand.stream().toList(), "operand of CASE", choice.position());
+        boolean isVolatile =
+                operand.filter(value -> Scalars.any(value, Scalars::isVolatile)).isPresent();
         for (Expr.When when : choice.whens()) {
             conditions.add(
-                    operand.isPresent()
-                            ? operator(
-                                    BinaryOperator.EQ,
-                                    operand.get(),
-                                    bind(when.condition()),
-                                    when.condition().position())
-                            : condition(when.condition(), "CASE WHEN"));
+                    isVolatile
+                            ? bind(when.condition())
+                            : operand.isPresent()
+                                    ? operator(
+                                            BinaryOperator.EQ,
+                                            operand.get(),
+                                            bind(when.condition()),
+                                            when.condition().position())
+                                    : condition(when.condition(), "CASE WHEN"));
             results.add(bind(when.result()));
             places.add(when.result());
         }
@@ -412,7 +418,23 @@ final class ExprBinder {
                         .orElse(new Scalar.Constant(Null.NULL, SqlType.UNKNOWN)));
         places.add(0, choice.otherwise().orElse(choice));
         List<Scalar> same = coercion.sameType(results, "CASE", Positions.starts(places));
-        return new Scalar.Choice(conditions, same.subList(1, same.size()), same.get(0));
+        return isVolatile
+                ? simpleCase(operand.orElseThrow(), conditions, same, choice.position())
+                : new Scalar.Choice(conditions, same.subList(1, same.size()), same.get(0));
+    }
+
+    /** @param results that of ELSE, then one for each value */
+    private Scalar simpleCase(
+            Scalar operand, List<Scalar> values, List<Scalar> results, int position) {
+        List<Scalar> compared = new ArrayList<>(values);
+        compared.add(0, operand);
+        List<Scalar> same = sameType(compared, "CASE", position);
+        List<Scalar> arguments = new ArrayList<>();
+        for (int i = 0; i < same.size(); i++) {
+            arguments.addAll(List.of(same.get(i), results.get(i)));
+        }
+        return new Scalar.Call(
+                SimpleCase.of(same.get(0).type().kind(), results.get(0).type().kind()), arguments);
     }
 
     /** All of {@code items} brought to one kind; 42804 if there is none. */

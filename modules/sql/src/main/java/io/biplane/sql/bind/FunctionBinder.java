@@ -16,6 +16,7 @@ import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SetFunction;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.json.JsonAccumulator;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.typing.Coercion;
 
@@ -56,6 +57,11 @@ final class FunctionBinder {
             case "least" -> extreme(call, -1);
             case "rollup", "cube", "grouping" ->
                 throw Unsupported.GROUPING_SETS.at(call.position()).toException();
+            case "to_json", "to_jsonb" -> new JsonBinder(exprs).conversion(call);
+            case "json_build_array", "jsonb_build_array" -> new JsonBinder(exprs).array(call);
+            case "json_build_object", "jsonb_build_object" -> new JsonBinder(exprs).object(call);
+            case "power", "pow" -> power(call);
+            case "age" -> overload(call.arguments().size() == 1 ? sinceToday(call) : call);
             case "nullif" -> nullIf(call);
             default -> overload(call);
         };
@@ -86,12 +92,15 @@ final class FunctionBinder {
         Expr first = call.isStar()
                 ? new Expr.BoolLiteral(true, call.position())
                 : arguments.isEmpty() ? new Expr.NullLiteral(call.position()) : arguments.remove(0);
-        Expr.When kept = new Expr.When(aggregated.filter().orElseThrow(), first);
+        boolean isJson = JsonBinder.isAggregate(call.name()) && call.arguments().size() == 1;
+        Expr.When kept = new Expr.When(
+                aggregated.filter().orElseThrow(), isJson ? JsonBinder.neverNull(first) : first);
         arguments.add(
                 0,
                 new Expr.Case(Optional.empty(), List.of(kept), Optional.empty(), call.position()));
-        return bind(new Expr.FunctionCall(
-                call.name(), arguments, false, call.isDistinct(), call.position()));
+        String name = isJson ? JsonAccumulator.FILTERED : call.name();
+        return aggregates.within(() -> aggregate(
+                new Expr.FunctionCall(name, arguments, false, call.isDistinct(), call.position())));
     }
 
     private List<Scalar.WindowOrder> order(List<Query.Sort> keys) {
@@ -142,10 +151,30 @@ final class FunctionBinder {
         Scalar operand = bound.type().kind() == Kind.UNKNOWN
                 ? coercion.implicit(bound, SqlType.STRING, call.position()).orElse(bound)
                 : bound;
-        Aggregate aggregate = Aggregate.of(call.name(), operand)
+        Scalar taken = JsonBinder.isAggregate(call.name())
+                ? new JsonBinder(exprs).json(operand, call.position())
+                : operand;
+        Aggregate aggregate = Aggregate.of(call.name(), taken)
                 .orElseThrow(() -> undefined(call, List.of(operand)));
         return aggregates.add(
                 call.isDistinct() ? aggregate.distinct() : aggregate, call.position());
+    }
+
+    private Scalar power(Expr.FunctionCall call) {
+        List<Scalar> arguments = exprs.bind(call.arguments());
+        if (arguments.size() != 2) {
+            throw undefined(call, arguments);
+        }
+        return coercion.operator(
+                Expr.BinaryOperator.POWER, arguments.get(0), arguments.get(1), call.position());
+    }
+
+    /** {@code age(x)} is {@code age(current_date, x)}. */
+    private static Expr.FunctionCall sinceToday(Expr.FunctionCall call) {
+        Expr today =
+                new Expr.FunctionCall("current_date", List.of(), false, false, call.position());
+        return new Expr.FunctionCall(
+                "age", List.of(today, call.arguments().get(0)), false, false, call.position());
     }
 
     private Scalar today() {

@@ -4,6 +4,7 @@ import io.biplane.base.redact.UriCredentials;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.BaseErrorListener;
@@ -47,6 +48,10 @@ public final class SqlParser {
             if (reset.text().equalsIgnoreCase(fingerprint)) {
                 return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint, List.of());
             }
+        }
+        if (fingerprint.equals("show regions")) {
+            // The grammar would take it for SHOW of a variable.
+            throw Unsupported.MULTI_REGION.at(1).toException();
         }
         AstBuilder builder = new AstBuilder();
         Statement statement;

@@ -38,7 +38,9 @@ public record Aggregate(
 
     /** Whether the result depends on the order of the rows. */
     public boolean isOrdered() {
-        return signature.name().equals("array_agg") || signature.name().equals("string_agg");
+        return signature.name().equals("array_agg")
+                || signature.name().equals("string_agg")
+                || signature.name().startsWith("json");
     }
 
     /** The same, of each value once. */

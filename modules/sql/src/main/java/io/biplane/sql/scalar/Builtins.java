@@ -18,6 +18,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /** The scalar functions, by name, with their overloads. Greatest and least are built per kind. */
 public final class Builtins {
@@ -36,7 +37,13 @@ public final class Builtins {
         system();
         numbers();
         bytes();
-        VolatileFunctions.all().forEach(Builtins::add);
+        Stream.of(
+                        TextFunctions.all(),
+                        TimeFunctions.all(),
+                        JsonFunctions.all(),
+                        VolatileFunctions.all())
+                .flatMap(List::stream)
+                .forEach(Builtins::add);
     }
 
     private Builtins() {}
@@ -87,6 +94,7 @@ public final class Builtins {
         add("rtrim", SqlType.STRING, two, a -> trim(string(a[0]), string(a[1]), false, true));
         add("btrim", SqlType.STRING, two, a -> trim(string(a[0]), string(a[1]), true, true));
         add("strpos", SqlType.INT8, two, a -> position(string(a[0]), string(a[1])));
+        add("position", SqlType.INT8, two, a -> position(string(a[0]), string(a[1])));
         add("starts_with", SqlType.BOOL, two, a -> string(a[0]).startsWith(string(a[1])));
         parts();
         add("quote_literal", SqlType.STRING, one, a -> quoted(string(a[0])));
@@ -156,31 +164,25 @@ public final class Builtins {
         List<Kind> decimal = List.of(Kind.DECIMAL);
         add("abs", SqlType.INT8, integer, a -> absolute((Long) a[0]));
         add("abs", SqlType.FLOAT8, real, a -> Math.abs((Double) a[0]));
-        add("abs", SqlType.DECIMAL, decimal, a -> ((BigDecimal) a[0]).abs());
+        add(
+                "abs",
+                SqlType.DECIMAL,
+                decimal,
+                a -> a[0] instanceof BigDecimal number
+                        ? number.abs()
+                        : (Object) Math.abs((Double) a[0]));
         add("sign", SqlType.INT8, integer, a -> (long) Long.signum((Long) a[0]));
         add("floor", SqlType.FLOAT8, real, a -> Math.floor((Double) a[0]));
-        add(
-                "floor",
-                SqlType.DECIMAL,
-                decimal,
-                a -> ((BigDecimal) a[0]).setScale(0, RoundingMode.FLOOR));
+        add("floor", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.FLOOR));
         add("ceil", SqlType.FLOAT8, real, a -> Math.ceil((Double) a[0]));
-        add(
-                "ceil",
-                SqlType.DECIMAL,
-                decimal,
-                a -> ((BigDecimal) a[0]).setScale(0, RoundingMode.CEILING));
+        add("ceil", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.CEILING));
         add("round", SqlType.FLOAT8, real, a -> Math.rint((Double) a[0]));
-        add(
-                "round",
-                SqlType.DECIMAL,
-                decimal,
-                a -> ((BigDecimal) a[0]).setScale(0, RoundingMode.HALF_UP));
+        add("round", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.HALF_UP));
         add(
                 "round",
                 SqlType.DECIMAL,
                 List.of(Kind.DECIMAL, Kind.INT8),
-                a -> round((BigDecimal) a[0], (Long) a[1]));
+                a -> round(a[0], (Long) a[1], RoundingMode.HALF_UP));
         add(
                 "mod",
                 SqlType.INT8,
@@ -363,9 +365,12 @@ public final class Builtins {
         return Math.abs(value);
     }
 
-    private static BigDecimal round(BigDecimal value, long digits) {
+    private static Object round(Object number, long digits, RoundingMode mode) {
+        if (!(number instanceof BigDecimal value)) {
+            return number;
+        }
         int scale = (int) Math.max(-2_000, Math.min(2_000, digits));
-        BigDecimal rounded = value.setScale(scale, RoundingMode.HALF_UP);
+        BigDecimal rounded = value.setScale(scale, mode);
         return scale < 0 ? rounded.setScale(0) : rounded;
     }
 

@@ -91,6 +91,9 @@ public interface Evaluator {
         if (body instanceof Function.Pair pair) {
             return binary(arguments[0], arguments[1], pair.binary());
         }
+        if (body instanceof SimpleCase choice) {
+            return choice.evaluator(arguments);
+        }
         boolean isStrict = call.function().isStrict();
         boolean isOfSession = body instanceof Function.OfSession;
         return (row, context) -> {

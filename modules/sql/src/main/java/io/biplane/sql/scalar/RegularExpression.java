@@ -1,5 +1,6 @@
 package io.biplane.sql.scalar;
 
+import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
@@ -74,35 +75,34 @@ public final class RegularExpression {
         boolean isNegated = operator == BinaryOperator.NOT_MATCH
                 || operator == BinaryOperator.NOT_MATCH_ANY_CASE;
         int flags = Pattern.DOTALL | (isAnyCase ? Pattern.CASE_INSENSITIVE : 0);
-        LastPattern last = new LastPattern(flags);
+        LastPattern last = new LastPattern();
         return Function.infix(
                 operator.symbol(),
                 List.of(Kind.STRING),
                 SqlType.BOOL,
-                (text, pattern) ->
-                        last.compiled((String) pattern).finds((String) text) != isNegated);
+                (text, pattern) -> last.compiled((String) pattern, flags)
+                                .matcher((String) text)
+                                .find()
+                        != isNegated);
     }
 
     /** A pattern that is ready for texts. */
-    private record Compiled(String source, Pattern pattern, long size) {
-        boolean finds(String text) {
+    record Compiled(String source, Pattern pattern, long size) {
+        Matcher matcher(String text) {
             requireAtMost(STEPS_MAX, size * text.length());
-            return pattern.matcher(text).find();
+            return pattern.matcher(text);
         }
     }
 
     /** All rows mostly meet one pattern. Simulations on other threads may share a function. */
-    private static final class LastPattern {
-        private final int flags;
+    static final class LastPattern {
         private volatile Compiled last;
 
-        LastPattern(int flags) {
-            this.flags = flags;
-        }
-
-        Compiled compiled(String source) {
+        Compiled compiled(String source, int flags) {
             Compiled known = last;
-            if (known == null || !known.source().equals(source)) {
+            if (known == null
+                    || !known.source().equals(source)
+                    || known.pattern().flags() != flags) {
                 known = compile(source, flags);
                 last = known;
             }

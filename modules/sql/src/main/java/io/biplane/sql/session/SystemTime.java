@@ -74,7 +74,9 @@ public final class SystemTime {
         String text = kind.format(value);
         Optional<Object> decimal = parse(text, Kind.DECIMAL, style);
         if (decimal.isPresent()) {
-            BigDecimal nanos = (BigDecimal) decimal.get();
+            if (!(decimal.get() instanceof BigDecimal nanos)) {
+                throw invalid("value is out of range");
+            }
             BigDecimal wall = nanos.setScale(0, RoundingMode.FLOOR);
             BigDecimal logical = nanos.subtract(wall).movePointRight(LOGICAL_DIGITS);
             return new Timestamp(wall.longValueExact(), logical.intValueExact());

@@ -129,7 +129,9 @@ public record AggregateSignature(
     /** Adds up integers and decimals, exactly. */
     private static final class DecimalSum implements Accumulator {
         private final boolean isAverage;
-        private BigDecimal sum = BigDecimal.ZERO;
+        /** A {@code Double} from the first NaN or infinity on. */
+        private Object sum = BigDecimal.ZERO;
+
         private long count;
 
         DecimalSum(boolean isAverage) {
@@ -138,9 +140,14 @@ public record AggregateSignature(
 
         @Override
         public void add(Object value) {
-            sum = sum.add(
-                    value instanceof Long number ? BigDecimal.valueOf(number) : (BigDecimal) value);
+            include(value instanceof Long number ? BigDecimal.valueOf(number) : value);
             count++;
+        }
+
+        private void include(Object part) {
+            sum = sum instanceof BigDecimal a && part instanceof BigDecimal b
+                    ? a.add(b)
+                    : DecimalKind.nonFinite("+", sum, part);
         }
 
         @Override
@@ -148,7 +155,9 @@ public record AggregateSignature(
             if (count == 0) {
                 return Null.NULL;
             }
-            return isAverage ? DecimalKind.quotient(sum, BigDecimal.valueOf(count)) : sum;
+            return isAverage && sum instanceof BigDecimal finite
+                    ? DecimalKind.quotient(finite, BigDecimal.valueOf(count))
+                    : sum;
         }
 
         @Override
@@ -158,7 +167,7 @@ public record AggregateSignature(
 
         @Override
         public void merge(Object[] partial) {
-            sum = sum.add((BigDecimal) partial[0]);
+            include(partial[0]);
             count += (Long) partial[1];
         }
     }
@@ -181,8 +190,13 @@ public record AggregateSignature(
 
         @Override
         public void add(Object value) {
-            sum += (Double) value;
+            include(value);
             count++;
+        }
+
+        /** A sum of FLOAT4 is rounded at each step, as in PostgreSQL. */
+        private void include(Object part) {
+            sum = (Double) result.kind().fit(sum + (Double) part, result, true);
         }
 
         @Override
@@ -190,7 +204,7 @@ public record AggregateSignature(
             if (count == 0) {
                 return Null.NULL;
             }
-            return result.kind().fit(isAverage ? sum / count : sum, result, true);
+            return isAverage ? sum / count : sum;
         }
 
         @Override
@@ -200,7 +214,7 @@ public record AggregateSignature(
 
         @Override
         public void merge(Object[] partial) {
-            sum += (Double) partial[0];
+            include(partial[0]);
             count += (Long) partial[1];
         }
     }

@@ -1,6 +1,7 @@
 package io.biplane.sql.types;
 
 import io.biplane.sql.error.DataErrors;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 
@@ -14,8 +15,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** DECIMAL: exact numbers that keep their scale. Neither NaN nor infinity is one. */
+/**
+ * DECIMAL: exact numbers that keep their scale. NaN and the infinities are {@code Double}s, and are
+ * ordered as those of FLOAT8.
+ */
 final class DecimalKind extends Kind {
     /** Digits of a quotient. Source: CockroachDB's {@code DecimalCtx}, 20 digits. */
     private static final MathContext QUOTIENT = new MathContext(20, RoundingMode.HALF_UP);
@@ -33,6 +38,10 @@ final class DecimalKind extends Kind {
     private static final int WIRE_DIGITS = 4;
     private static final int WIRE_POSITIVE = 0x0000;
     private static final int WIRE_NEGATIVE = 0x4000;
+    private static final int WIRE_NAN = 0xC000;
+    private static final int WIRE_INFINITY = 0xD000;
+    private static final int WIRE_MINUS_INFINITY = 0xF000;
+    private static final Pattern NOT_FINITE = Pattern.compile("(?i)nan|[+-]?inf(inity)?");
 
     DecimalKind() {
         super(new Entry("decimal", 1700, 1231, Category.NUMERIC), BigDecimal.class);
@@ -51,6 +60,9 @@ final class DecimalKind extends Kind {
     @Override
     public Object parse(String text) {
         String form = text.strip();
+        if (NOT_FINITE.matcher(form).matches()) {
+            return FLOAT8.parse(form);
+        }
         if (form.length() > LENGTH_MAX) {
             throw DataErrors.outOfRange("decimal");
         }
@@ -70,12 +82,20 @@ final class DecimalKind extends Kind {
 
     @Override
     public String format(Object value) {
-        return ((BigDecimal) value).toPlainString();
+        return value instanceof BigDecimal number ? number.toPlainString() : FLOAT8.format(value);
     }
 
     /** Count of digits, weight of the first, sign, scale, digits. Source: {@code numeric_send}. */
     @Override
     public byte[] toBinary(Object value) {
+        if (value instanceof Double special) {
+            int sign =
+                    special.isNaN() ? WIRE_NAN : special > 0 ? WIRE_INFINITY : WIRE_MINUS_INFINITY;
+            return ByteBuffer.allocate(Short.BYTES * 4)
+                    .putInt(0)
+                    .putShort((short) sign)
+                    .array();
+        }
         BigDecimal number = (BigDecimal) value;
         int scale = Math.max(0, number.scale());
         int fractionDigits = (scale + WIRE_DIGITS - 1) / WIRE_DIGITS;
@@ -106,8 +126,14 @@ final class DecimalKind extends Kind {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             int count = buffer.getShort();
             int weight = buffer.getShort();
-            int sign = buffer.getShort();
+            int sign = Short.toUnsignedInt(buffer.getShort());
             int scale = buffer.getShort();
+            if (sign == WIRE_NAN) {
+                return Double.NaN;
+            }
+            if (sign == WIRE_INFINITY || sign == WIRE_MINUS_INFINITY) {
+                return sign == WIRE_INFINITY ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY;
+            }
             if (sign != WIRE_POSITIVE && sign != WIRE_NEGATIVE || scale < 0) {
                 throw DataErrors.invalidBinary("decimal");
             }
@@ -125,7 +151,14 @@ final class DecimalKind extends Kind {
 
     @Override
     public int compare(Object left, Object right) {
-        return ((BigDecimal) left).compareTo((BigDecimal) right);
+        return left instanceof BigDecimal a && right instanceof BigDecimal b
+                ? a.compareTo(b)
+                : FLOAT8.compare(standIn(left), standIn(right));
+    }
+
+    /** Beside NaN or an infinity, only the sign of a finite number counts. */
+    private static double standIn(Object value) {
+        return value instanceof BigDecimal number ? number.signum() : (Double) value;
     }
 
     /** Keys lose the scale. */
@@ -136,7 +169,11 @@ final class DecimalKind extends Kind {
 
     @Override
     public void writeKey(KeyWriter writer, Object value) {
-        writer.decimal((BigDecimal) value);
+        if (value instanceof Double special) {
+            writer.nonFiniteDecimal(special);
+        } else {
+            writer.decimal((BigDecimal) value);
+        }
     }
 
     @Override
@@ -146,6 +183,11 @@ final class DecimalKind extends Kind {
 
     @Override
     public void writeValue(KeyWriter writer, Object value) {
+        if (value instanceof Double special) {
+            // A finite number has at least one byte of digits.
+            writer.varint(0).bytes(new byte[0]).nonFiniteDecimal(special);
+            return;
+        }
         BigDecimal decimal = (BigDecimal) value;
         writer.varint(decimal.scale());
         writer.bytes(decimal.unscaledValue().toByteArray());
@@ -154,7 +196,10 @@ final class DecimalKind extends Kind {
     @Override
     public Object readValue(KeyReader reader) {
         int scale = (int) reader.varint();
-        return new BigDecimal(new BigInteger(reader.bytes()), scale);
+        byte[] digits = reader.bytes();
+        return digits.length == 0
+                ? reader.decimal()
+                : new BigDecimal(new BigInteger(digits), scale);
     }
 
     /** Digits in all, and behind the point. */
@@ -185,6 +230,14 @@ final class DecimalKind extends Kind {
         if (type.width() == 0) {
             return value;
         }
+        if (value instanceof Double special) {
+            if (special.isInfinite()) {
+                throw new SqlException(
+                        SqlState.NUMERIC_OUT_OF_RANGE,
+                        "type " + type + " cannot hold an infinite value");
+            }
+            return value;
+        }
         BigDecimal scaled = ((BigDecimal) value).setScale(type.scale(), RoundingMode.HALF_UP);
         if (scaled.precision() > type.width()) {
             throw new SqlException(
@@ -205,11 +258,18 @@ final class DecimalKind extends Kind {
                         this,
                         FLOAT8,
                         Conversion.Context.IMPLICIT,
-                        value -> ((BigDecimal) value).doubleValue()));
+                        value -> ((Number) value).doubleValue()));
     }
 
     /** Rounds half away from zero. */
     private static Object toLong(Object value) {
+        if (value instanceof Double special) {
+            throw SqlError.unsupported(
+                            "converting " + FLOAT8.format(special) + " to an integer",
+                            "Use NULLIF to leave it out.",
+                            0)
+                    .toException();
+        }
         try {
             return ((BigDecimal) value).setScale(0, RoundingMode.HALF_UP).longValueExact();
         } catch (ArithmeticException tooLarge) {
@@ -228,7 +288,14 @@ final class DecimalKind extends Kind {
                         "//",
                         (a, b) -> ((BigDecimal) a).divideToIntegralValue(nonZero((BigDecimal) b))),
                 infix("%", (a, b) -> ((BigDecimal) a).remainder(nonZero((BigDecimal) b))),
-                OperatorSignature.prefix("-", this, this, (a, b) -> ((BigDecimal) a).negate()));
+                OperatorSignature.infix("^", this, this, this, Powers::ofDecimals),
+                OperatorSignature.prefix(
+                        "-",
+                        this,
+                        this,
+                        (a, b) -> a instanceof BigDecimal number
+                                ? number.negate()
+                                : (Object) (-(Double) a)));
     }
 
     private static BigDecimal product(BigDecimal left, BigDecimal right) {
@@ -240,7 +307,35 @@ final class DecimalKind extends Kind {
     }
 
     private static OperatorSignature infix(String symbol, OperatorSignature.Body body) {
-        return OperatorSignature.infix(symbol, DECIMAL, DECIMAL, DECIMAL, body);
+        return OperatorSignature.infix(
+                symbol,
+                DECIMAL,
+                DECIMAL,
+                DECIMAL,
+                (a, b) -> a instanceof Double || b instanceof Double
+                        ? nonFinite(symbol, a, b)
+                        : body.apply(a, b));
+    }
+
+    /** Arithmetic with NaN or an infinity on at least one side. */
+    static Object nonFinite(String symbol, Object left, Object right) {
+        double a = standIn(left);
+        double b = standIn(right);
+        double result = switch (symbol) {
+            case "+" -> a + b;
+            case "-" -> a - b;
+            case "*" -> a * b;
+            default -> {
+                if (b == 0 && !Double.isNaN(a)) {
+                    throw DataErrors.divisionByZero();
+                }
+                yield symbol.equals("%") ? a % b : a / b;
+            }
+        };
+        if (!Double.isFinite(result)) {
+            return result;
+        }
+        return symbol.equals("%") ? left : BigDecimal.ZERO;
     }
 
     /** Exact if 20 digits are enough, then without trailing zeros; otherwise 20 digits. */

@@ -1,8 +1,6 @@
 package io.biplane.sql.types;
 
 import io.biplane.sql.error.DataErrors;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.style.TextStyle;
 
 import java.math.BigDecimal;
@@ -183,9 +181,8 @@ final class FloatKind extends Kind {
 
     private static Object toDecimal(Object value) {
         double number = (Double) value;
-        if (Double.isNaN(number) || Double.isInfinite(number)) {
-            throw new SqlException(
-                    SqlState.NUMERIC_OUT_OF_RANGE, "cannot convert " + number + " to decimal");
+        if (!Double.isFinite(number)) {
+            return value;
         }
         BigDecimal digits = Datums.digits(number);
         return digits.setScale(Math.max(0, digits.scale()));
@@ -197,14 +194,21 @@ final class FloatKind extends Kind {
                 infix("+", (a, b) -> (Double) a + (Double) b),
                 infix("-", (a, b) -> (Double) a - (Double) b),
                 infix("*", (a, b) -> (Double) a * (Double) b),
-                infix("/", (a, b) -> (Double) a / nonZero((Double) b)),
+                infix("/", (a, b) -> quotient((Double) a, (Double) b)),
                 infix("//", (a, b) -> truncated((Double) a / nonZero((Double) b))),
                 infix("%", (a, b) -> (Double) a % nonZero((Double) b)),
+                infix("^", (a, b) -> Powers.ofFloats((Double) a, (Double) b)),
+                OperatorSignature.infix(
+                        "^", INT8, INT8, this, (a, b) -> Powers.ofFloats((Long) a, (Long) b)),
                 OperatorSignature.prefix("-", this, this, (a, b) -> -(Double) a));
     }
 
     private static OperatorSignature infix(String symbol, OperatorSignature.Body body) {
         return OperatorSignature.infix(symbol, FLOAT8, FLOAT8, FLOAT8, body);
+    }
+
+    private static double quotient(double dividend, double divisor) {
+        return Double.isNaN(dividend) ? dividend : dividend / nonZero(divisor);
     }
 
     private static double truncated(double value) {

@@ -127,12 +127,19 @@ public final class KeyReader {
         return new UUID(number(0, 8), number(0, 8));
     }
 
-    /** The inverse of {@link KeyWriter#decimal}, without trailing zeros. */
-    public BigDecimal decimal() {
-        int sign = next();
-        if (sign == KeyWriter.DECIMAL_ZERO) {
-            return BigDecimal.ZERO;
-        }
+    /** The inverse of {@link KeyWriter#decimal}, without trailing zeros; or a non-finite one. */
+    public Number decimal() {
+        int marker = next();
+        return switch (marker) {
+            case KeyWriter.DECIMAL_NAN -> Double.NaN;
+            case KeyWriter.DECIMAL_MINUS_INFINITY -> Double.NEGATIVE_INFINITY;
+            case KeyWriter.DECIMAL_INFINITY -> Double.POSITIVE_INFINITY;
+            case KeyWriter.DECIMAL_ZERO -> BigDecimal.ZERO;
+            default -> digits(marker);
+        };
+    }
+
+    private BigDecimal digits(int sign) {
         if (sign != KeyWriter.DECIMAL_NEGATIVE && sign != KeyWriter.DECIMAL_POSITIVE) {
             throw damaged();
         }

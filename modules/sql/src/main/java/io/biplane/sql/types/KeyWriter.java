@@ -22,9 +22,12 @@ public final class KeyWriter {
     static final int ESCAPE = 0x00;
     static final int ESCAPED_ZERO = 0xFF;
     static final int TERMINATOR = 0x01;
+    static final int DECIMAL_NAN = 0x18;
+    static final int DECIMAL_MINUS_INFINITY = 0x19;
     static final int DECIMAL_NEGATIVE = 0x1A;
     static final int DECIMAL_ZERO = 0x1B;
     static final int DECIMAL_POSITIVE = 0x1C;
+    static final int DECIMAL_INFINITY = 0x1D;
     /**
      * Integers take the bytes 0x80 to 0xFD: 8 lengths below zero, 110 small values, 8 lengths
      * above.
@@ -150,6 +153,14 @@ public final class KeyWriter {
             raw(isNegative ? 0xFF - digit : digit);
         }
         return raw(isNegative ? 0xFF - TERMINATOR : TERMINATOR);
+    }
+
+    /** One byte: NaN and then -Infinity below all other decimals, Infinity above them. */
+    KeyWriter nonFiniteDecimal(double value) {
+        return raw(
+                Double.isNaN(value)
+                        ? DECIMAL_NAN
+                        : value > 0 ? DECIMAL_INFINITY : DECIMAL_MINUS_INFINITY);
     }
 
     private KeyWriter lowBytes(long value, int width) {

@@ -45,7 +45,7 @@ public abstract class Kind {
     public static final Kind FLOAT8 = new FloatKind();
     /** {@code Double} that equals a {@code float}. */
     public static final Kind FLOAT4 = new RealKind();
-    /** {@code BigDecimal}. */
+    /** {@code BigDecimal}; {@code Double} for NaN and the infinities. */
     public static final Kind DECIMAL = new DecimalKind();
     /** {@code String}. */
     public static final Kind STRING =
@@ -192,11 +192,6 @@ public abstract class Kind {
         return false;
     }
 
-    /** Whether PostgreSQL's {@code ||} merges two values, where otherwise it joins their texts. */
-    public boolean isMergedByConcat() {
-        return false;
-    }
-
     /** The value that {@code text} writes in a session with {@code style}. */
     public Object parse(String text, TextStyle style) {
         return parse(text);
@@ -218,7 +213,7 @@ public abstract class Kind {
     /** The inverse of {@link #toBinary}; fails with 22P03. */
     public abstract Object fromBinary(byte[] bytes);
 
-    /** The same of bytes that a client binds, which may mean what no value here does (22008). */
+    /** The same of bytes that a client binds, which are checked more strictly. */
     public Object fromParameter(byte[] bytes) {
         return fromBinary(bytes);
     }
@@ -360,19 +355,6 @@ public abstract class Kind {
                 rest >>= Byte.SIZE;
             }
             return bytes;
-        }
-
-        /**
-         * {@link #fromBinary} where the ends of the range are PostgreSQL's infinities, which no
-         * value here is (22008).
-         */
-        protected final Object finiteFromBinary(byte[] bytes) {
-            long value = (Long) fromBinary(bytes);
-            long least = Long.MIN_VALUE >> Byte.SIZE * (Long.BYTES - length);
-            if (value == least || value == ~least) {
-                throw DataErrors.fieldOutOfRange("infinity");
-            }
-            return value;
         }
 
         @Override

@@ -48,8 +48,9 @@ public abstract class SecondsKind extends Kind.OfLong {
     /** Rounds half away from zero. Source: PostgreSQL's {@code AdjustTimestampForTypmod}. */
     @Override
     public final Object fit(Object value, SqlType type, boolean isAssignment) {
-        long micros = (Long) value;
-        if (type.width() == 0 || TimestampText.isInfinite(micros)) {
+        if (type.width() == 0
+                || !(value instanceof Long micros)
+                || TimestampText.isInfinite(micros)) {
             return value;
         }
         long unit = BigInteger.TEN.pow(PRECISION_MAX + 1 - type.width()).longValue();

@@ -3,6 +3,7 @@ package io.biplane.sql.types;
 import io.biplane.sql.types.style.TextStyle;
 
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -39,6 +40,13 @@ final class TimestampKind extends SecondsKind {
 
     @Override
     public Object toJava(Object value) {
+        // The infinities as pgjdbc maps them.
+        if (value.equals(Long.MAX_VALUE)) {
+            return isZoned() ? OffsetDateTime.MAX : LocalDateTime.MAX;
+        }
+        if (value.equals(Long.MIN_VALUE)) {
+            return isZoned() ? OffsetDateTime.MIN : LocalDateTime.MIN;
+        }
         LocalDateTime inUtc = EPOCH.plus((Long) value, ChronoUnit.MICROS);
         return isZoned() ? inUtc.atOffset(ZoneOffset.UTC) : inUtc;
     }
@@ -73,10 +81,5 @@ final class TimestampKind extends SecondsKind {
                         this, TIMESTAMP, Conversion.Context.ASSIGNMENT, value -> value))
                 : List.of(new Conversion(
                         this, TIMESTAMPTZ, Conversion.Context.IMPLICIT, value -> value));
-    }
-
-    @Override
-    public Object fromParameter(byte[] bytes) {
-        return finiteFromBinary(bytes);
     }
 }

@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,6 +49,10 @@ public final class TimestampText {
 
     private static long parse(String text, Optional<ZoneId> zone) {
         boolean isZoned = zone.isPresent();
+        OptionalLong infinite = infinity(text);
+        if (infinite.isPresent()) {
+            return infinite.getAsLong();
+        }
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
             throw DataErrors.invalidText(isZoned ? "timestamptz" : "timestamp", text);
@@ -74,6 +79,17 @@ public final class TimestampText {
         } catch (DateTimeException | ArithmeticException outOfRange) {
             throw DataErrors.fieldOutOfRange(text);
         }
+    }
+
+    /** The infinite timestamp that {@code text} writes, if it writes one. */
+    public static OptionalLong infinity(String text) {
+        String word = text.strip();
+        if (word.equalsIgnoreCase("infinity")) {
+            return OptionalLong.of(Long.MAX_VALUE);
+        }
+        return word.equalsIgnoreCase("-infinity")
+                ? OptionalLong.of(Long.MIN_VALUE)
+                : OptionalLong.empty();
     }
 
     private static int number(String digits) {
@@ -104,7 +120,7 @@ public final class TimestampText {
     /** As a session with {@code settings} is shown it. */
     static String format(long micros, boolean isZoned, TextSettings settings) {
         boolean isUtc = settings.zone().equals(ZoneOffset.UTC);
-        if (settings.isIso() && (isUtc || !isZoned)) {
+        if (isInfinite(micros) || settings.isIso() && (isUtc || !isZoned)) {
             return format(micros, isZoned);
         }
         long unixMicros = micros + EPOCH_MICROS;
@@ -120,6 +136,9 @@ public final class TimestampText {
 
     /** Microseconds that a clock in {@code zone} shows at {@code micros}, as if it were UTC. */
     public static long toLocal(long micros, ZoneId zone) {
+        if (isInfinite(micros)) {
+            return micros;
+        }
         Instant instant =
                 Instant.ofEpochSecond(Math.floorDiv(micros + EPOCH_MICROS, MICROS_PER_SECOND));
         return micros + zone.getRules().getOffset(instant).getTotalSeconds() * MICROS_PER_SECOND;
@@ -127,6 +146,9 @@ public final class TimestampText {
 
     /** The inverse of {@link #toLocal}. */
     public static long ofLocal(long micros, ZoneId zone) {
+        if (isInfinite(micros)) {
+            return micros;
+        }
         LocalDateTime local = LocalDateTime.ofEpochSecond(
                 Math.floorDiv(micros + EPOCH_MICROS, MICROS_PER_SECOND), 0, ZoneOffset.UTC);
         return micros - offsetSeconds(local, zone) * MICROS_PER_SECOND;
@@ -140,6 +162,9 @@ public final class TimestampText {
     }
 
     public static String format(long micros, boolean isZoned) {
+        if (isInfinite(micros)) {
+            return micros > 0 ? "infinity" : "-infinity";
+        }
         long unixMicros = micros + EPOCH_MICROS;
         long seconds = Math.floorDiv(unixMicros, MICROS_PER_SECOND);
         long fraction = Math.floorMod(unixMicros, MICROS_PER_SECOND);

@@ -183,11 +183,6 @@ public final class Coercion {
      * {@code textanycat}.
      */
     private static boolean areTexts(Kind a, Kind b) {
-        if (a.isMergedByConcat() && b == Kind.UNKNOWN
-                || a == Kind.UNKNOWN && b.isMergedByConcat()) {
-            // There the literal is of that type, too.
-            return false;
-        }
         return a.element().isPresent() || b.element().isPresent()
                 ? isText(a.element().orElse(a)) && isText(b.element().orElse(b))
                 : isText(a) || isText(b);

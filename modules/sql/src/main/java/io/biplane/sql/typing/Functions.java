@@ -4,9 +4,11 @@ import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.scalar.ArrayFunctions;
 import io.biplane.sql.scalar.Builtins;
 import io.biplane.sql.scalar.Function;
+import io.biplane.sql.scalar.JsonFunctions;
 import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.RegularExpression;
+import io.biplane.sql.scalar.SimpleCase;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
@@ -48,11 +50,19 @@ public final class Functions {
                 Operators.IS_FALSE,
                 LikePattern.function(false),
                 LikePattern.function(true),
+                JsonFunctions.BUILD_ARRAY,
+                JsonFunctions.BUILD_OBJECT,
                 ArrayFunctions.JOINED);
         single.forEach(function -> FAMILIES.put(function.name(), kinds -> Optional.of(function)));
         FAMILIES.put("is_distinct", each(Operators::isDistinct));
         FAMILIES.put("greatest", each(kind -> Builtins.extreme(kind, 1)));
         FAMILIES.put("least", each(kind -> Builtins.extreme(kind, -1)));
+        FAMILIES.put("to_jsonb", each(JsonFunctions::conversion));
+        FAMILIES.put(
+                "simple_case",
+                kinds -> kinds.size() == 2
+                        ? Optional.of(SimpleCase.of(kinds.get(0), kinds.get(1)))
+                        : Optional.empty());
         FAMILIES.put("nullif", each(Builtins::nullIf));
         Family literal = each(kind -> ArrayForms.literal(SqlType.of(kind)));
         Family subscript = each(ArrayForms::subscript);

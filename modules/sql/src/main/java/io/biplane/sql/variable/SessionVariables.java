@@ -10,6 +10,7 @@ import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.plan.Distribution;
 import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.types.style.TextSettings.IntervalForm;
+import io.biplane.sql.types.style.TimeZones;
 
 import java.util.ArrayList;
 import java.util.Collections;

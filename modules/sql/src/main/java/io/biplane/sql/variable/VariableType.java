@@ -6,6 +6,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.style.ClientEncoding;
+import io.biplane.sql.types.style.TimeZones;
 
 import java.util.List;
 import java.util.Locale;

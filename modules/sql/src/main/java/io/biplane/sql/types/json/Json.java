@@ -106,7 +106,11 @@ sealed interface Json extends Datums.Sized {
     record Array(List<Json> elements) implements Json {
         @Override
         public long heldBytes() {
-            return 32 + elements.stream().mapToLong(Json::heldBytes).sum();
+            long bytes = 32;
+            for (Json element : elements) {
+                bytes += element.heldBytes();
+            }
+            return bytes;
         }
 
         public Array {

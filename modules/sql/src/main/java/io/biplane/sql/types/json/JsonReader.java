@@ -81,13 +81,17 @@ final class JsonReader {
         return accept("null") ? Json.Absent.NULL : number();
     }
 
-    private Json nested(boolean isObject) {
-        depth++;
+    static void checkDepth(int depth) {
         if (depth > DEPTH_MAX) {
             throw new SqlException(
                     SqlState.STATEMENT_TOO_COMPLEX,
                     "json nests deeper than " + DEPTH_MAX + " levels");
         }
+    }
+
+    private Json nested(boolean isObject) {
+        depth++;
+        checkDepth(depth);
         Json value = isObject ? object() : array();
         depth--;
         return value;

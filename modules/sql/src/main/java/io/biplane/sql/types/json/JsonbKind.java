@@ -71,7 +71,7 @@ public final class JsonbKind extends Kind {
             }
             throw cannotCast(BOOL);
         }));
-        for (Kind number : List.of(DECIMAL, INT8, INT4, INT2, FLOAT8)) {
+        for (Kind number : List.of(DECIMAL, INT8, INT4, INT2, FLOAT8, FLOAT4)) {
             all.add(new Conversion(this, number, Conversion.Context.EXPLICIT, value -> {
                 if (value instanceof Json.Number found) {
                     BigDecimal rounded = number.valueClass() == Long.class
@@ -123,11 +123,6 @@ public final class JsonbKind extends Kind {
 
     @Override
     public boolean hasEqualVariants() {
-        return true;
-    }
-
-    @Override
-    public boolean isMergedByConcat() {
         return true;
     }
 

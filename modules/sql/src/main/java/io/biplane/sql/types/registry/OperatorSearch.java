@@ -21,7 +21,14 @@ final class OperatorSearch {
         Kind assumedRight = right == Kind.UNKNOWN ? left : right;
         return exact(assumedLeft, assumedRight)
                 .or(() -> Types.common(left, right).flatMap(both -> exact(both, both)))
-                .or(() -> only(left, right));
+                .or(() -> only(left, right))
+                .or(() -> right == Kind.UNKNOWN ? ofText(left) : Optional.empty());
+    }
+
+    /** Where nothing else decides, a literal is text, or else an array of it: a key or a path. */
+    private Optional<OperatorSignature> ofText(Kind left) {
+        return exact(left, Kind.STRING)
+                .or(() -> exact(left, Types.arrayOf(Kind.STRING).orElseThrow()));
     }
 
     Optional<OperatorSignature> prefix(Kind operand) {

@@ -11,7 +11,9 @@ import io.biplane.sql.types.array.ArrayKind;
 import io.biplane.sql.types.array.ElementsKind;
 import io.biplane.sql.types.array.RecordKind;
 import io.biplane.sql.types.array.VectorKind;
+import io.biplane.sql.types.json.JsonAccumulator;
 import io.biplane.sql.types.json.JsonKind;
+import io.biplane.sql.types.json.JsonOperators;
 import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.system.ObjectNames;
 import io.biplane.sql.types.system.OidKind;
@@ -98,18 +100,22 @@ public final class Types {
             kind.conversions()
                     .forEach(conversion ->
                             CONVERSIONS.put(edge(conversion.from(), conversion.to()), conversion));
-            kind.operators()
-                    .forEach(operator -> OPERATORS
-                            .computeIfAbsent(operator.symbol(), symbol -> new ArrayList<>())
-                            .add(operator));
+            kind.operators().forEach(Types::add);
             kind.aggregates()
                     .forEach(signature -> AGGREGATES
                             .computeIfAbsent(signature.name(), name -> new TreeMap<>())
                             .put(signature.operand().oid(), signature));
         }
+        JsonOperators.all(BY_OID[Kind.STRING.arrayOid()]).forEach(Types::add);
     }
 
     private Types() {}
+
+    private static void add(OperatorSignature operator) {
+        OPERATORS
+                .computeIfAbsent(operator.symbol(), symbol -> new ArrayList<>())
+                .add(operator);
+    }
 
     private static List<Kind> withArrays() {
         List<Kind> all = new ArrayList<>(SCALARS);
@@ -259,7 +265,8 @@ public final class Types {
     /** The names of all aggregates. */
     public static TreeSet<String> aggregateNames() {
         TreeSet<String> names = new TreeSet<>(AGGREGATES.keySet());
-        names.addAll(List.of("array_agg", "count", "max", "min", "string_agg"));
+        names.addAll(
+                List.of("array_agg", "count", "json_agg", "jsonb_agg", "max", "min", "string_agg"));
         return names;
     }
 
@@ -276,6 +283,13 @@ public final class Types {
                         .filter(array -> operand.category() == Category.STRING)
                         .map(array -> new AggregateSignature(
                                 name, operand, array, () -> new ArrayAccumulator(false)));
+            case "json_agg", "jsonb_agg", JsonAccumulator.FILTERED ->
+                Optional.of(new AggregateSignature(
+                        name,
+                        operand,
+                        JsonbKind.JSONB,
+                        () -> new JsonAccumulator(
+                                operand, !name.equals(JsonAccumulator.FILTERED))));
             case "count" -> Optional.of(AggregateSignature.count(operand));
             case "min" -> Optional.of(AggregateSignature.extreme(name, operand, -1));
             case "max" -> Optional.of(AggregateSignature.extreme(name, operand, 1));

@@ -9,6 +9,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
+import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.style.DateText;
 import io.biplane.sql.types.style.TextStyle;
 
@@ -16,10 +17,11 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** DATE: days since 2000-01-01. */
+/** DATE: days since 2000-01-01. The ends of four bytes are the infinities, as on the wire. */
 public final class DateKind extends Kind.OfLong {
     public static final DateKind DATE = new DateKind();
 
@@ -35,6 +37,10 @@ public final class DateKind extends Kind.OfLong {
 
     @Override
     public Object parse(String text) {
+        OptionalLong infinite = TimestampText.infinity(text);
+        if (infinite.isPresent()) {
+            return fromTimestamp(infinite.getAsLong());
+        }
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
             throw DataErrors.invalidText("date", text);
@@ -54,11 +60,17 @@ public final class DateKind extends Kind.OfLong {
 
     @Override
     public LocalDate toJava(Object value) {
+        if (isInfinite(value)) {
+            return (Long) value > 0 ? LocalDate.MAX : LocalDate.MIN;
+        }
         return LocalDate.ofEpochDay((Long) value + EPOCH_DAY);
     }
 
     @Override
     public String format(Object value) {
+        if (isInfinite(value)) {
+            return TIMESTAMP.format(toTimestamp(value));
+        }
         LocalDate day = toJava(value);
         boolean isBeforeChrist = day.getYear() < 1;
         return String.format(
@@ -77,12 +89,19 @@ public final class DateKind extends Kind.OfLong {
 
     @Override
     public String format(Object value, TextStyle style) {
-        return style.settings().isIso()
+        return style.settings().isIso() || isInfinite(value)
                 ? format(value)
                 : DateText.date(LocalDate.ofEpochDay((Long) value + EPOCH_DAY), style.settings());
     }
 
+    private static boolean isInfinite(Object days) {
+        return (Long) days == Integer.MAX_VALUE || (Long) days == Integer.MIN_VALUE;
+    }
+
     static Object toTimestamp(Object days) {
+        if (isInfinite(days)) {
+            return (Long) days > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
+        }
         if (Math.abs((Long) days) >= Long.MAX_VALUE / Interval.DAY_MICROS) {
             throw new SqlException(SqlState.DATETIME_OVERFLOW, "date out of range for timestamp");
         }
@@ -91,13 +110,16 @@ public final class DateKind extends Kind.OfLong {
 
     /** Four bytes hold a date. A sum that has wrapped round is far beyond them, too. */
     private static Long checked(long days) {
-        if (days != (int) days) {
+        if (days != (int) days || isInfinite(days)) {
             throw new SqlException(SqlState.DATETIME_OVERFLOW, "date out of range");
         }
         return days;
     }
 
     private static Object fromTimestamp(Object micros) {
+        if (TimestampText.isInfinite((Long) micros)) {
+            return (long) ((Long) micros > 0 ? Integer.MAX_VALUE : Integer.MIN_VALUE);
+        }
         return Math.floorDiv((Long) micros, Interval.DAY_MICROS);
     }
 
@@ -113,17 +135,25 @@ public final class DateKind extends Kind.OfLong {
     @Override
     public List<OperatorSignature> operators() {
         return List.of(
-                OperatorSignature.infix(
-                        "+", this, INT8, this, (a, b) -> checked((Long) a + (Long) b)),
-                OperatorSignature.infix(
-                        "+", INT8, this, this, (a, b) -> checked((Long) a + (Long) b)),
-                OperatorSignature.infix(
-                        "-", this, INT8, this, (a, b) -> checked((Long) a - (Long) b)),
-                OperatorSignature.infix("-", this, this, INT8, (a, b) -> (Long) a - (Long) b));
+                OperatorSignature.infix("+", this, INT8, this, (a, b) -> plus(a, (Long) b)),
+                OperatorSignature.infix("+", INT8, this, this, (a, b) -> plus(b, (Long) a)),
+                OperatorSignature.infix("-", this, INT8, this, (a, b) -> plus(a, -(Long) b)),
+                OperatorSignature.infix("-", this, this, INT8, DateKind::difference));
     }
 
-    @Override
-    public Object fromParameter(byte[] bytes) {
-        return finiteFromBinary(bytes);
+    private static Object plus(Object date, long days) {
+        return isInfinite(date) ? date : checked((Long) date + days);
+    }
+
+    private static Object difference(Object left, Object right) {
+        if (isInfinite(left) || isInfinite(right)) {
+            throw new SqlException(SqlState.DATETIME_OVERFLOW, "cannot subtract infinite dates");
+        }
+        return (Long) left - (Long) right;
+    }
+
+    /** The timestamp of a date and a time of day. */
+    static Object withTime(Object date, Object time) {
+        return (Long) toTimestamp(date) + (isInfinite(date) ? 0 : (Long) time);
     }
 }

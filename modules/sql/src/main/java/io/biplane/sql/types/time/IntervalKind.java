@@ -135,7 +135,7 @@ public final class IntervalKind extends Kind {
             all.add(moving("+", kind, this, (a, b, zone) -> plus((Long) a, (Interval) b, zone)));
             all.add(moving("+", this, kind, (a, b, zone) -> plus((Long) b, (Interval) a, zone)));
             all.add(moving("-", kind, this, (a, b, zone) -> plus((Long) a, negated(b), zone)));
-            all.add(infix("-", kind, kind, this, (a, b) -> difference((Long) a - (Long) b)));
+            all.add(infix("-", kind, kind, this, (a, b) -> difference((Long) a, (Long) b)));
         }
         Kind date = DateKind.DATE;
         all.add(infix(
@@ -210,6 +210,9 @@ public final class IntervalKind extends Kind {
      * PostgreSQL 15 manual §9.9.
      */
     private static Long plus(long instant, Interval by, ZoneId zone) {
+        if (TimestampText.isInfinite(instant)) {
+            return instant;
+        }
         long moved = instant;
         for (Interval part :
                 List.of(new Interval(by.months(), 0, 0), new Interval(0, by.days(), 0))) {
@@ -222,6 +225,9 @@ public final class IntervalKind extends Kind {
 
     /** Months first: the day stays, or is the last one of a shorter month. */
     private static Long plus(long timestamp, Interval interval) {
+        if (TimestampText.isInfinite(timestamp)) {
+            return timestamp;
+        }
         long moved = timestamp;
         if (interval.months() != 0) {
             long seconds =
@@ -237,7 +243,9 @@ public final class IntervalKind extends Kind {
     }
 
     /** Days and time, never months. Source: {@code timestamp_mi}. */
-    private static Interval difference(long micros) {
+    private static Interval difference(long left, long right) {
+        Timestamps.checkFinite(left, right);
+        long micros = Math.subtractExact(left, right);
         return new Interval(
                 0, Math.toIntExact(micros / Interval.DAY_MICROS), micros % Interval.DAY_MICROS);
     }

@@ -8,8 +8,10 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SecondsKind;
+import io.biplane.sql.types.TimestampText;
 
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
@@ -73,6 +75,10 @@ public final class TimeKind extends SecondsKind {
         return micros;
     }
 
+    private static Object ofTimestamp(Object micros) {
+        return TimestampText.isInfinite((Long) micros) ? Null.NULL : ofDay(micros);
+    }
+
     private static Object ofDay(Object micros) {
         return Math.floorMod((Long) micros, Interval.DAY_MICROS);
     }
@@ -81,8 +87,8 @@ public final class TimeKind extends SecondsKind {
     public List<Conversion> conversions() {
         Kind interval = IntervalKind.INTERVAL;
         return List.of(
-                new Conversion(TIMESTAMP, this, ASSIGNMENT, TimeKind::ofDay),
-                new Conversion(TIMESTAMPTZ, this, ASSIGNMENT, TimeKind::ofDay),
+                new Conversion(TIMESTAMP, this, ASSIGNMENT, TimeKind::ofTimestamp),
+                new Conversion(TIMESTAMPTZ, this, ASSIGNMENT, TimeKind::ofTimestamp),
                 new Conversion(this, interval, IMPLICIT, value -> new Interval(0, 0, (Long) value)),
                 new Conversion(
                         interval, this, ASSIGNMENT, value -> ofDay(((Interval) value).micros())));
@@ -94,17 +100,9 @@ public final class TimeKind extends SecondsKind {
         Kind date = DateKind.DATE;
         return List.of(
                 OperatorSignature.infix(
-                        "+",
-                        date,
-                        this,
-                        TIMESTAMP,
-                        (a, b) -> (Long) DateKind.toTimestamp(a) + (Long) b),
+                        "+", date, this, TIMESTAMP, (a, b) -> DateKind.withTime(a, b)),
                 OperatorSignature.infix(
-                        "+",
-                        this,
-                        date,
-                        TIMESTAMP,
-                        (a, b) -> (Long) a + (Long) DateKind.toTimestamp(b)),
+                        "+", this, date, TIMESTAMP, (a, b) -> DateKind.withTime(b, a)),
                 OperatorSignature.infix(
                         "-",
                         this,

@@ -1,8 +1,12 @@
-package io.biplane.sql.variable;
+package io.biplane.sql.types.style;
+
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +17,7 @@ import java.util.regex.Pattern;
  * Time zones as variable {@code TimeZone} names them: by region, by hours east of Greenwich, or as
  * POSIX does, where {@code GMT+3} and {@code +03:00} lie west. Source: PostgreSQL 15 manual §8.5.3.
  */
-final class TimeZones {
+public final class TimeZones {
     private static final Pattern HOURS = Pattern.compile(
             "(GMT|UTC|<[-+:\\d]+>)?([+-]?)(\\d{1,2})(?::?(\\d{2}))?", Pattern.CASE_INSENSITIVE);
 
@@ -26,10 +30,33 @@ final class TimeZones {
         }
     }
 
+    /** Abbreviations, with their hours east. Source: PostgreSQL's {@code timezonesets/Default}. */
+    private static final List<String> ABBREVIATIONS = List.of(
+            "BST 1", "CDT -5", "CEST 2", "CET 1", "CST -6", "EDT -4", "EEST 3", "EET 2", "EST -5",
+            "HST -10", "JST 9", "MDT -6", "MET 1", "MST -7", "PDT -7", "PST -8", "WET 0");
+
     private TimeZones() {}
 
+    /**
+     * The zone that an argument of a function names; 22023 if none. There an abbreviation is a
+     * fixed offset, even if a region has the same name, and bare hours lie west.
+     */
+    public static ZoneId ofArgument(String name) {
+        String start = name.toUpperCase(Locale.ROOT) + " ";
+        return ABBREVIATIONS.stream()
+                .filter(known -> known.startsWith(start))
+                .findFirst()
+                .<ZoneId>map(known ->
+                        ZoneOffset.ofHours(Integer.parseInt(known.substring(start.length()))))
+                .or(() -> find(name.matches("[-+]?\\d{1,2}") ? "UTC" + name : name))
+                .filter(zone -> !name.matches("[-+]?\\d{3,}"))
+                .orElseThrow(() -> new SqlException(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        "time zone \"" + name + "\" not recognized"));
+    }
+
     /** The zone called {@code name}, however its letters are. */
-    static Optional<ZoneId> find(String name) {
+    public static Optional<ZoneId> find(String name) {
         if (name.matches("(?i)utc|gmt|z|etc/utc|zulu")) {
             return Optional.of(ZoneOffset.UTC);
         }
@@ -56,7 +83,7 @@ final class TimeZones {
     }
 
     /** What SHOW shows of the zone called {@code name}; {@link #find} finds it by that, too. */
-    static Optional<String> shown(String name) {
+    public static Optional<String> shown(String name) {
         Matcher hours = HOURS.matcher(name);
         return find(name).map(zone -> {
             if (zone.equals(ZoneOffset.UTC)) {

@@ -1,0 +1,103 @@
+package io.biplane.sql.bind;
+
+import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Expr.BinaryOperator;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.scalar.JsonFunctions;
+import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.json.JsonbKind;
+import io.biplane.sql.typing.Coercion;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Binds the JSON functions that take values of any type. */
+@NullMarked
+final class JsonBinder {
+    private final ExprBinder exprs;
+
+    JsonBinder(ExprBinder exprs) {
+        this.exprs = exprs;
+    }
+
+    static boolean isAggregate(String name) {
+        return name.equals("json_agg") || name.equals("jsonb_agg");
+    }
+
+    /** The operand of {@code jsonb_agg} with a FILTER, which is NULL only in rejected rows. */
+    static Expr neverNull(Expr operand) {
+        int at = operand.position();
+        Expr json = new Expr.FunctionCall("to_jsonb", List.of(operand), false, false, at);
+        return new Expr.FunctionCall(
+                "coalesce", List.of(json, new Expr.StringLiteral("null", at)), false, false, at);
+    }
+
+    Scalar conversion(Expr.FunctionCall call) {
+        if (call.arguments().size() != 1) {
+            throw FunctionBinder.undefined(call, exprs.bind(call.arguments()));
+        }
+        return json(call.arguments().get(0));
+    }
+
+    Scalar array(Expr.FunctionCall call) {
+        return new Scalar.Call(
+                JsonFunctions.BUILD_ARRAY,
+                call.arguments().stream().map(this::json).toList());
+    }
+
+    Scalar object(Expr.FunctionCall call) {
+        if (call.arguments().size() % 2 != 0) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "argument list must have even number of elements",
+                    call.position());
+        }
+        List<Scalar> arguments = new ArrayList<>();
+        for (Expr argument : call.arguments()) {
+            arguments.add(arguments.size() % 2 == 0 ? key(argument) : json(argument));
+        }
+        return new Scalar.Call(JsonFunctions.BUILD_OBJECT, arguments);
+    }
+
+    private Scalar key(Expr expr) {
+        Scalar key = exprs.bind(expr);
+        Kind kind = key.type().kind();
+        if (kind == JsonbKind.JSONB || kind.element().isPresent()) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "key value must be scalar, not array, composite, or json",
+                    expr.position());
+        }
+        // A timestamp is written as in a value.
+        Scalar text = kind.category() == Kind.Category.DATETIME
+                ? exprs.operator(
+                        BinaryOperator.JSON_GET_TEXT,
+                        json(key, 0),
+                        new Scalar.Constant(0L, SqlType.INT8),
+                        0)
+                : key;
+        return exprs.coercion().cast(text, SqlType.STRING, expr.position(), expr.position());
+    }
+
+    private Scalar json(Expr expr) {
+        return json(exprs.bind(expr), expr.position());
+    }
+
+    /** A literal or placeholder without a type is text. */
+    Scalar json(Scalar value, int position) {
+        Kind kind = value.type().kind();
+        if (kind == JsonbKind.JSONB) {
+            return value;
+        }
+        Scalar typed = kind == Kind.UNKNOWN || kind.isNamed() && kind.element().isEmpty()
+                ? exprs.coercion().cast(value, SqlType.STRING, position, position)
+                : value;
+        return Coercion.fold(
+                new Scalar.Call(JsonFunctions.conversion(typed.type().kind()), List.of(typed)));
+    }
+}

@@ -1,0 +1,53 @@
+package io.biplane.sql.scalar;
+
+import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.json.JsonValues;
+import io.biplane.sql.types.json.JsonbKind;
+import io.biplane.sql.types.style.TextStyle;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The functions of JSONB. JSON is another name for that type, and so each has two names. */
+@NullMarked
+public final class JsonFunctions {
+    private static final SqlType JSONB = SqlType.of(JsonbKind.JSONB);
+
+    /** Takes any number of JSONB values. */
+    public static final Function BUILD_ARRAY = Function.lenient(
+            "jsonb_build_array", List.of(), JSONB, a -> JsonValues.array(List.of(a)));
+
+    /** Takes texts and JSONB values in turn. */
+    public static final Function BUILD_OBJECT =
+            Function.lenient("jsonb_build_object", List.of(), JSONB, JsonValues::object);
+
+    private JsonFunctions() {}
+
+    /** {@code to_jsonb} of values of {@code kind}. */
+    public static Function conversion(Kind kind) {
+        Function plain = Function.strict(
+                "to_jsonb",
+                List.of(kind),
+                JSONB,
+                a -> JsonValues.of(kind, a[0], TextStyle.DEFAULT));
+        return kind.isStyled()
+                ? plain.inSession((a, session) -> JsonValues.of(kind, a[0], session.style()))
+                : plain;
+    }
+
+    /** Those with fixed parameters. */
+    static List<Function> all() {
+        List<Kind> one = List.of(JsonbKind.JSONB);
+        List<Function> all = new ArrayList<>();
+        for (String type : List.of("json", "jsonb")) {
+            all.add(Function.strict(
+                    type + "_typeof", one, SqlType.STRING, a -> JsonValues.typeOf(a[0])));
+            all.add(Function.strict(
+                    type + "_array_length", one, SqlType.INT8, a -> JsonValues.length(a[0])));
+        }
+        return all;
+    }
+}

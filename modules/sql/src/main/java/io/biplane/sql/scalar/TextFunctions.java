@@ -1,0 +1,149 @@
+package io.biplane.sql.scalar;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+
+import io.biplane.sql.error.DataErrors;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.types.Bytes;
+import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.SqlType;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * {@code split_part}, {@code md5} and {@code regexp_replace}. Source: PostgreSQL 15 manual §9.4.
+ */
+@NullMarked
+final class TextFunctions {
+    private TextFunctions() {}
+
+    static List<Function> all() {
+        Kind text = Kind.STRING;
+        RegularExpression.LastPattern last = new RegularExpression.LastPattern();
+        Function.Body replace = a -> replace(
+                last,
+                (String) a[0],
+                (String) a[1],
+                (String) a[2],
+                a.length > 3 ? (String) a[3] : "");
+        return List.of(
+                of(
+                        "split_part",
+                        List.of(text, text, Kind.INT8),
+                        a -> part((String) a[0], (String) a[1], (Long) a[2])),
+                of("md5", List.of(text), a -> md5(text.toBinary(a[0]))),
+                of("md5", List.of(Kind.BYTES), a -> md5(((Bytes) a[0]).array())),
+                of("regexp_replace", List.of(text, text, text), replace),
+                of("regexp_replace", List.of(text, text, text, text), replace));
+    }
+
+    private static Function of(String name, List<Kind> kinds, Function.Body body) {
+        return Function.strict(name, kinds, SqlType.STRING, body);
+    }
+
+    /** A negative number counts from the end. */
+    private static String part(String text, String delimiter, long number) {
+        if (number == 0) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, "field position must not be zero");
+        }
+        int[] points = text.codePoints().toArray();
+        int[] sought = delimiter.codePoints().toArray();
+        TextSearch search = new TextSearch(sought);
+        List<String> parts = new ArrayList<>();
+        int from = 0;
+        int at = sought.length == 0 ? -1 : search.find(points, 0, points.length);
+        while (at >= 0) {
+            parts.add(new String(points, from, at - from));
+            from = at + sought.length;
+            at = search.find(points, from, points.length);
+        }
+        parts.add(new String(points, from, points.length - from));
+        long index = number > 0 ? number - 1 : parts.size() + number;
+        return index >= 0 && index < parts.size() ? parts.get((int) index) : "";
+    }
+
+    private static String md5(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(bytes));
+        } catch (NoSuchAlgorithmException missing) {
+            throw new SqlException(SqlState.INTERNAL_ERROR, "this JVM has no MD5");
+        }
+    }
+
+    private static String replace(
+            RegularExpression.LastPattern last,
+            String text,
+            String pattern,
+            String by,
+            String options) {
+        Matcher matcher = last.compiled(pattern, flags(options)).matcher(text);
+        StringBuilder replaced = new StringBuilder();
+        int copied = 0;
+        int from = 0;
+        while (from <= text.length() && matcher.find(from)) {
+            replaced.append(text, copied, matcher.start());
+            substitute(by, matcher, replaced);
+            copied = matcher.end();
+            boolean isEmpty = matcher.start() == copied;
+            if (!options.contains("g") || isEmpty && copied == text.length()) {
+                break;
+            }
+            from = isEmpty ? text.offsetByCodePoints(copied, 1) : copied;
+        }
+        return replaced.append(text, copied, text.length()).toString();
+    }
+
+    private static int flags(String options) {
+        int anyCase = 0;
+        int lines = Pattern.DOTALL;
+        for (char option : options.toCharArray()) {
+            switch (option) {
+                case 'g' -> {}
+                case 'i' -> anyCase = Pattern.CASE_INSENSITIVE;
+                case 'c' -> anyCase = 0;
+                case 'n', 'm' -> lines = Pattern.MULTILINE;
+                case 's' -> lines = Pattern.DOTALL;
+                case 'b', 'e', 'p', 'q', 't', 'w', 'x' ->
+                    throw SqlError.unsupported(
+                                    "regular expression option " + option,
+                                    "Use c, g, i, m, n or s.",
+                                    0)
+                            .toException();
+                default ->
+                    throw new SqlException(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "invalid regular expression option: \"" + option + "\"");
+            }
+        }
+        return anyCase | lines;
+    }
+
+    /** A backslash before 1 to 9 stands for that group, before an ampersand for the match. */
+    private static void substitute(String by, Matcher match, StringBuilder out) {
+        int at = 0;
+        while (at < by.length()) {
+            char c = by.charAt(at++);
+            int group = c == '\\' && at < by.length() ? "&123456789".indexOf(by.charAt(at)) : -1;
+            if (group < 0) {
+                out.append(c);
+                at += c == '\\' && by.startsWith("\\", at) ? 1 : 0;
+            } else {
+                at++;
+                out.append(
+                        group > match.groupCount() ? "" : Objects.toString(match.group(group), ""));
+            }
+            DataErrors.checkLength(out.length());
+        }
+    }
+}
