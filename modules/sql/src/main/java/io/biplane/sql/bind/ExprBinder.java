@@ -1,4 +1,6 @@
 package io.biplane.sql.bind;
+import io.biplane.sql.scalar.RowFunctions;
+import io.biplane.sql.types.array.RecordKind;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
@@ -241,15 +243,15 @@ final class ExprBinder {
                     "could not identify column \"" + field.name() + "\" in record data type",
                     field.position());
         }
-        Scalar number = new Scalar.Constant((long) index, SqlType.INT8);
-        return arrays.subscript(record, number, field.position(), field.position());
+        return new Scalar.Call(RowFunctions.FIELD, List.of(record, new Scalar.Constant(field.name(), SqlType.STRING)));
     }
 
     private Scalar binary(Expr.Binary binary) {
         if (binary.operator() == BinaryOperator.AND || binary.operator() == BinaryOperator.OR) {
             return logic(binary);
         }
-        if (RowBinder.isAbout(binary)) {
+        if (SubqueryBinder.comparesRow(binary)) { return query(binary); }
+if (RowBinder.isAbout(binary)) {
             return new RowBinder(this).bind(binary);
         }
         if (binary.operator().isMatch()) {
@@ -451,7 +453,8 @@ final class ExprBinder {
         Scalar operand = is.test() == Expr.TruthTest.NULL
                 ? bind(is.operand())
                 : condition(is.operand(), "IS " + is.test());
-        if (operand instanceof Scalar.Parameter && operand.type().kind() == Kind.UNKNOWN) {
+        if (operand.type().kind() == RecordKind.RECORD) { return new Scalar.Call(is.isNegated() ? RowFunctions.IS_NOT_NULL : RowFunctions.IS_NULL, List.of(operand)); }
+if (operand instanceof Scalar.Parameter && operand.type().kind() == Kind.UNKNOWN) {
             operand = coercion.implicit(operand, SqlType.STRING, is.position()).orElse(operand);
         }
         Scalar result = Coercion.fold(new Scalar.Call(test, List.of(operand)));

@@ -299,7 +299,8 @@ final class QueryBinder {
             if (key instanceof Expr.IntegerLiteral literal) {
                 meant = item(select, literal, "GROUP BY");
             }
-            keys.add(settled(exprs, meant));
+            // Parentheses around keys make no row. Source: PostgreSQL 15 manual, "GROUPING SETS".
+for (Expr part : key instanceof Expr.Row row ? row.items() : List.of(meant)) { keys.add(settled(exprs, part)); }
         }
         return keys;
     }

@@ -1,4 +1,5 @@
 package io.biplane.sql.bind;
+import io.biplane.sql.types.registry.Types;
 
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
@@ -88,7 +89,7 @@ final class RecursionBinder {
         for (int i = 0; i < columns.size(); i++) {
             SqlType wanted = outputs.get(i).type();
             Kind found = columns.get(i).type().kind();
-            if (found.general() != wanted.kind().general()) {
+            if (!family(found).equals(family(wanted.kind()))) {
                 throw SqlError.of(
                                 SqlState.DATATYPE_MISMATCH,
                                 "recursive query \"" + table.name().text() + "\" column " + (i + 1)
@@ -160,4 +161,6 @@ final class RecursionBinder {
                                 + "\" must not appear " + where)
                 .at(table.name().position());
     }
+
+private static Kind family(Kind kind) { return kind.element().flatMap(element -> Types.arrayOf(element.general())).orElse(kind.general()); }
 }

@@ -1,4 +1,5 @@
 package io.biplane.sql.bind;
+import java.util.ArrayList;
 
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Statement;
@@ -24,7 +25,10 @@ final class SubqueryBinder {
         this.context = context;
     }
 
-    /** @param exprs binder of the expressions around the query */
+    /** Whether {@code binary} compares a row of values with the one row of a query. */
+static boolean comparesRow(Expr.Binary binary) { return binary.operator().isComparison() && binary.left() instanceof Expr.Row && binary.right() instanceof Expr.Subquery; }
+
+/** @param exprs binder of the expressions around the query */
     Scalar bind(Expr expr, ExprBinder exprs) {
         Frame frame = new Frame(scope);
         if (expr instanceof Expr.Exists exists) {
@@ -38,8 +42,11 @@ final class SubqueryBinder {
         }
         if (expr instanceof Expr.Quantified quantified
                 && quantified.over() instanceof Expr.QueryQuantity over) {
-            return quantified(quantified, over.query(), frame, exprs);
-        }
+            Rel tests = compared(quantified.operator(), quantified.operand(), over.query(), quantified.position(), frame, exprs);
+return new Scalar.Subquery(quantified.isAll() ? Form.ALL : Form.ANY, tests, frame.arguments(), SqlType.BOOL); }
+if (expr instanceof Expr.Binary binary && binary.right() instanceof Expr.Subquery row) {
+Rel test = compared(binary.operator(), binary.left(), row.query(), binary.position(), frame, exprs);
+return new Scalar.Subquery(Form.VALUE, test, frame.arguments(), SqlType.BOOL); }
         return array((Expr.ArrayQuery) expr, frame);
     }
 
@@ -63,29 +70,23 @@ final class SubqueryBinder {
      * The comparison is computed within the query, which so becomes a column of conditions; the
      * operand is passed in.
      */
-    private Scalar quantified(
-            Expr.Quantified quantified, Statement.Select select, Frame frame, ExprBinder exprs) {
-        Scalar operand = exprs.bind(quantified.operand());
-        BoundStatement.Select query = query(select, frame, quantified.position());
-        if (query.outputs().size() != 1) {
-            throw new SqlException(
-                    SqlState.SYNTAX_ERROR, "subquery has too many columns", quantified.position());
-        }
-        BoundStatement.Output output = query.outputs().get(0);
-        Scalar column = new Scalar.Column(0, output.type(), output.name());
-        Scalar settled = exprs.coercion()
-                .implicit(operand, output.type(), quantified.position())
-                .orElse(operand);
-        Scalar comparison = exprs.operator(
-                quantified.operator(), frame.pass(settled), column, quantified.position());
-        return new Scalar.Subquery(
-                quantified.isAll() ? Form.ALL : Form.ANY,
-                new Rel.Project(query.rel(), List.of(comparison)),
-                frame.arguments(),
-                SqlType.BOOL);
-    }
+    private Rel compared(Expr.BinaryOperator operator, Expr operand, Statement.Select select, int position, Frame frame, ExprBinder exprs) {
+ List<Scalar> values = exprs.bind(operand instanceof Expr.Row row ? row.items() : List.of(operand));
+ BoundStatement.Select query = query(select, frame, position);
+ if (query.outputs().size() != values.size()) {
+  throw new SqlException(SqlState.SYNTAX_ERROR, "subquery has too " + (query.outputs().size() > values.size() ? "many" : "few") + " columns", position);
+ }
+ List<Scalar> passed = new ArrayList<>();
+ List<Scalar> columns = new ArrayList<>();
+ for (int i = 0; i < values.size(); i++) {
+  BoundStatement.Output output = query.outputs().get(i);
+  columns.add(new Scalar.Column(i, output.type(), output.name()));
+  passed.add(frame.pass(exprs.coercion().implicit(values.get(i), output.type(), position).orElse(values.get(i))));
+ }
+ return new Rel.Project(query.rel(), List.of(new RowBinder(exprs).compare(operator, passed, columns, position)));
+}
 
-    private BoundStatement.Select oneColumn(Statement.Select select, Frame frame, int position) {
+private BoundStatement.Select oneColumn(Statement.Select select, Frame frame, int position) {
         BoundStatement.Select query = query(select, frame, position);
         if (query.outputs().size() != 1) {
             throw new SqlException(

@@ -1,4 +1,5 @@
 package io.biplane.sql.codec;
+import io.biplane.sql.types.array.RecordValue;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
@@ -30,6 +31,7 @@ public final class ValueCodec {
     private static final int ROW = 1;
     private static final int ARRAY = 2;
     private static final int DECIMAL = 3;
+private static final int RECORD = 9;
 
     /** Source: PostgreSQL {@code MAXDIM}, the most dimensions of an array. */
     private static final int DEPTH_MAX = 6;
@@ -52,7 +54,10 @@ public final class ValueCodec {
             writeAll(out.varint(ROW), List.of(row));
         } else if (value instanceof SqlArray array) {
             writeAll(out.varint(ARRAY), array.elements());
-        } else if (value instanceof BigDecimal decimal) {
+        } else if (value instanceof RecordValue row) {
+writeAll(out.varint(RECORD).bool(row.isNumbered()), row.fields());
+row.kinds().forEach(kind -> out.varint(kind.oid()));
+} else if (value instanceof BigDecimal decimal) {
             out.varint(DECIMAL)
                     .signedVarint(decimal.scale())
                     .varBytes(decimal.unscaledValue().toByteArray());
@@ -114,12 +119,21 @@ public final class ValueCodec {
             case NULL -> Null.NULL;
             case ROW -> readAll(in, depth + 1).toArray();
             case ARRAY -> new SqlArray(readAll(in, depth + 1));
-            case DECIMAL -> readDecimal(in);
+            case RECORD -> readRecord(in, depth);
+case DECIMAL -> readDecimal(in);
             default -> readKind(in, oid);
         };
     }
 
-    private static BigDecimal readDecimal(ByteReader in) {
+    private static RecordValue readRecord(ByteReader in, int depth) {
+ boolean isNumbered = in.bool();
+ List<Object> fields = readAll(in, depth + 1);
+ List<Kind> kinds = new ArrayList<>(fields.size());
+ while (kinds.size() < fields.size()) { kinds.add(Types.withOid(in.varint32()).orElseThrow(() -> malformed("a field of an unknown type"))); }
+ return new RecordValue(kinds, fields, isNumbered);
+}
+
+private static BigDecimal readDecimal(ByteReader in) {
         long scale = in.signedVarint();
         if (Math.abs(scale) > SCALE_MAX) {
             throw malformed("a decimal of scale " + scale);

@@ -30,10 +30,7 @@ public enum Unsupported {
             "a delimiter that differs from row to row", "Append it to the text by concat."),
     SEVERAL_SETS(
             "several set functions in one select list", "Call them in FROM, each with an alias."),
-    ROW_VALUE("row value", "Name the columns one by one."),
-    ROW_WITH_OTHER(
-            "comparison of a row with another value",
-            "Compare with a row of values, or column by column."),
+    
     ARRAY_DIMENSIONS("an array of several dimensions", "Keep the inner arrays in rows, or JSONB."),
     TYPE("type %s", "Use one of the types that docs/sql.md lists."),
     TABLE_ELEMENT("%s in CREATE TABLE", "Leave it out and check in the application."),

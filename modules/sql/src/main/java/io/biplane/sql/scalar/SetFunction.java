@@ -1,4 +1,5 @@
 package io.biplane.sql.scalar;
+import io.biplane.sql.types.array.RecordValue;
 
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -139,7 +140,7 @@ public record SetFunction(
     private static Iterator<Object[]> numbered(List<Object> elements) {
         List<Object[]> rows = new ArrayList<>(elements.size());
         for (Object element : elements) {
-            rows.add(new Object[] {new SqlArray(List.of(element, rows.size() + 1L))});
+            rows.add(new Object[] {new RecordValue(List.of(Kind.INT8, Kind.INT8), List.of(element, rows.size() + 1L), true)});
         }
         return rows.iterator();
     }

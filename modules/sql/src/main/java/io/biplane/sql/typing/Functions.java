@@ -1,4 +1,5 @@
 package io.biplane.sql.typing;
+import io.biplane.sql.scalar.RowFunctions;
 
 import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.scalar.ArrayFunctions;
@@ -44,7 +45,7 @@ public final class Functions {
             }
         }
         List<Function> single = List.of(
-                Operators.NOT,
+                Operators.NOT, RowFunctions.IS_NULL, RowFunctions.IS_NOT_NULL, RowFunctions.FIELD,
                 Operators.IS_NULL,
                 Operators.IS_TRUE,
                 Operators.IS_FALSE,
@@ -54,7 +55,8 @@ public final class Functions {
                 JsonFunctions.BUILD_OBJECT,
                 ArrayFunctions.JOINED);
         single.forEach(function -> FAMILIES.put(function.name(), kinds -> Optional.of(function)));
-        FAMILIES.put("is_distinct", each(Operators::isDistinct));
+        FAMILIES.put("row", kinds -> Optional.of(RowFunctions.row(kinds)));
+FAMILIES.put("is_distinct", each(Operators::isDistinct));
         FAMILIES.put("greatest", each(kind -> Builtins.extreme(kind, 1)));
         FAMILIES.put("least", each(kind -> Builtins.extreme(kind, -1)));
         FAMILIES.put("to_jsonb", each(JsonFunctions::conversion));
