@@ -1,6 +1,4 @@
 package io.biplane.sql.bind;
-import io.biplane.sql.scalar.RowFunctions;
-import io.biplane.sql.types.array.RecordKind;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
@@ -13,12 +11,14 @@ import io.biplane.sql.scalar.Function;
 import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.RegularExpression;
+import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SimpleCase;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.array.RecordKind;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.typing.ArrayForms;
 import io.biplane.sql.typing.Coercion;
@@ -243,15 +243,19 @@ final class ExprBinder {
                     "could not identify column \"" + field.name() + "\" in record data type",
                     field.position());
         }
-        return new Scalar.Call(RowFunctions.FIELD, List.of(record, new Scalar.Constant(field.name(), SqlType.STRING)));
+        return new Scalar.Call(
+                RowFunctions.FIELD,
+                List.of(record, new Scalar.Constant(field.name(), SqlType.STRING)));
     }
 
     private Scalar binary(Expr.Binary binary) {
         if (binary.operator() == BinaryOperator.AND || binary.operator() == BinaryOperator.OR) {
             return logic(binary);
         }
-        if (SubqueryBinder.comparesRow(binary)) { return query(binary); }
-if (RowBinder.isAbout(binary)) {
+        if (SubqueryBinder.comparesRow(binary)) {
+            return query(binary);
+        }
+        if (RowBinder.isAbout(binary)) {
             return new RowBinder(this).bind(binary);
         }
         if (binary.operator().isMatch()) {
@@ -453,8 +457,12 @@ if (RowBinder.isAbout(binary)) {
         Scalar operand = is.test() == Expr.TruthTest.NULL
                 ? bind(is.operand())
                 : condition(is.operand(), "IS " + is.test());
-        if (operand.type().kind() == RecordKind.RECORD) { return new Scalar.Call(is.isNegated() ? RowFunctions.IS_NOT_NULL : RowFunctions.IS_NULL, List.of(operand)); }
-if (operand instanceof Scalar.Parameter && operand.type().kind() == Kind.UNKNOWN) {
+        if (operand.type().kind() == RecordKind.RECORD) {
+            return new Scalar.Call(
+                    is.isNegated() ? RowFunctions.IS_NOT_NULL : RowFunctions.IS_NULL,
+                    List.of(operand));
+        }
+        if (operand instanceof Scalar.Parameter && operand.type().kind() == Kind.UNKNOWN) {
             operand = coercion.implicit(operand, SqlType.STRING, is.position()).orElse(operand);
         }
         Scalar result = Coercion.fold(new Scalar.Call(test, List.of(operand)));

@@ -29,8 +29,10 @@ final class OutputNames {
         if (expr instanceof Expr.Subquery subquery) {
             return of(subquery.query().body());
         }
-        if (expr instanceof Expr.Row) { return "row"; }
-if (expr instanceof Expr.Collate collate) {
+        if (expr instanceof Expr.Row) {
+            return "row";
+        }
+        if (expr instanceof Expr.Collate collate) {
             return of(collate.operand());
         }
         if (expr instanceof Expr.Aggregated aggregated) {

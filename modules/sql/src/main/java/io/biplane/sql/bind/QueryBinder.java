@@ -300,7 +300,9 @@ final class QueryBinder {
                 meant = item(select, literal, "GROUP BY");
             }
             // Parentheses around keys make no row. Source: PostgreSQL 15 manual, "GROUPING SETS".
-for (Expr part : key instanceof Expr.Row row ? row.items() : List.of(meant)) { keys.add(settled(exprs, part)); }
+            for (Expr part : key instanceof Expr.Row row ? row.items() : List.of(meant)) {
+                keys.add(settled(exprs, part));
+            }
         }
         return keys;
     }

@@ -1,5 +1,4 @@
 package io.biplane.sql.bind;
-import io.biplane.sql.types.registry.Types;
 
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
@@ -12,6 +11,7 @@ import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -162,5 +162,9 @@ final class RecursionBinder {
                 .at(table.name().position());
     }
 
-private static Kind family(Kind kind) { return kind.element().flatMap(element -> Types.arrayOf(element.general())).orElse(kind.general()); }
+    private static Kind family(Kind kind) {
+        return kind.element()
+                .flatMap(element -> Types.arrayOf(element.general()))
+                .orElse(kind.general());
+    }
 }

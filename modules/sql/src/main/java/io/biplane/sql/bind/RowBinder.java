@@ -1,12 +1,11 @@
 package io.biplane.sql.bind;
-import io.biplane.sql.scalar.RowFunctions;
-import io.biplane.sql.scalar.Operators;
 
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
+import io.biplane.sql.scalar.Operators;
+import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.typing.Coercion;
@@ -15,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binds rows of values. A comparison such as {@code (a, b) < (1, 2)} becomes comparisons of the values. The planner
- * finds spans of keys in them. Source: PostgreSQL 15 manual §9.24.5.
+ * Binds rows of values. A comparison such as {@code (a, b) < (1, 2)} becomes comparisons of the
+ * values. The planner finds spans of keys in them. Source: PostgreSQL 15 manual §9.24.5.
  */
 final class RowBinder {
     /** Most nodes in a comparison of rows: each operand stands twice in what comes of it. */
@@ -30,9 +29,14 @@ final class RowBinder {
 
     /** Whether {@code expr} compares rows. */
     static boolean isAbout(Expr expr) {
-        return expr instanceof Expr.InList in && in.operand() instanceof Expr.Row && in.items().stream().anyMatch(Expr.Row.class::isInstance)
-|| expr instanceof Expr.IsDistinct is && is.left() instanceof Expr.Row && is.right() instanceof Expr.Row
-|| expr instanceof Expr.Between between && between.range().operand() instanceof Expr.Row
+        return expr instanceof Expr.InList in
+                        && in.operand() instanceof Expr.Row
+                        && in.items().stream().anyMatch(Expr.Row.class::isInstance)
+                || expr instanceof Expr.IsDistinct is
+                        && is.left() instanceof Expr.Row
+                        && is.right() instanceof Expr.Row
+                || expr instanceof Expr.Between between
+                        && between.range().operand() instanceof Expr.Row
                 || expr instanceof Expr.Binary binary
                         && binary.left() instanceof Expr.Row
                         && binary.right() instanceof Expr.Row
@@ -54,40 +58,55 @@ final class RowBinder {
                     (left, right) -> Coercion.fold(new Scalar.Or(left, right)));
             return in.isNegated() ? ExprBinder.not(any) : any;
         }
-        if (expr instanceof Expr.IsDistinct is) { return isDistinct(is); }
-return expr instanceof Expr.Between between ? between(between) : row(values(expr), expr.position());
-}
+        if (expr instanceof Expr.IsDistinct is) {
+            return isDistinct(is);
+        }
+        return expr instanceof Expr.Between between
+                ? between(between)
+                : row(values(expr), expr.position());
+    }
 
-private Scalar row(List<Scalar> values, int position) {
- List<Scalar> fields = values.stream().map(value -> exprs.sameType(List.of(value), "ROW", position).get(0)).toList();
- return new Scalar.Call(RowFunctions.row(fields.stream().map(field -> field.type().kind()).toList()), fields);
-}
+    private Scalar row(List<Scalar> values, int position) {
+        List<Scalar> fields = values.stream()
+                .map(value -> exprs.sameType(List.of(value), "ROW", position).get(0))
+                .toList();
+        return new Scalar.Call(
+                RowFunctions.row(
+                        fields.stream().map(field -> field.type().kind()).toList()),
+                fields);
+    }
 
-private Scalar isDistinct(Expr.IsDistinct is) {
- List<Scalar> left = values(is.left());
- List<Scalar> right = values(is.right());
- checkWidths(left, right, is.position());
- List<Scalar> differences = new ArrayList<>();
- for (int i = 0; i < left.size(); i++) {
-  List<Scalar> sides = exprs.sameType(List.of(left.get(i), right.get(i)), "IS DISTINCT FROM", is.position());
-  differences.add(new Scalar.Call(Operators.isDistinct(sides.get(0).type().kind()), sides));
- }
- Scalar any = Scalars.joined(differences, Scalar.Or::new);
- return is.isNegated() ? ExprBinder.not(any) : any;
-}
+    private Scalar isDistinct(Expr.IsDistinct is) {
+        List<Scalar> left = values(is.left());
+        List<Scalar> right = values(is.right());
+        checkWidths(left, right, is.position());
+        List<Scalar> differences = new ArrayList<>();
+        for (int i = 0; i < left.size(); i++) {
+            List<Scalar> sides = exprs.sameType(
+                    List.of(left.get(i), right.get(i)), "IS DISTINCT FROM", is.position());
+            differences.add(
+                    new Scalar.Call(Operators.isDistinct(sides.get(0).type().kind()), sides));
+        }
+        Scalar any = Scalars.joined(differences, Scalar.Or::new);
+        return is.isNegated() ? ExprBinder.not(any) : any;
+    }
 
-private Scalar between(Expr.Between between) {
- Expr.Range range = between.range();
- List<Scalar> operand = values(range.operand());
- int position = between.position();
- Scalar result = inRange(operand, range.low(), range.high(), position);
- if (between.isSymmetric()) { result = new Scalar.Or(result, inRange(operand, range.high(), range.low(), position)); }
- return between.isNegated() ? ExprBinder.not(result) : result;
-}
+    private Scalar between(Expr.Between between) {
+        Expr.Range range = between.range();
+        List<Scalar> operand = values(range.operand());
+        int position = between.position();
+        Scalar result = inRange(operand, range.low(), range.high(), position);
+        if (between.isSymmetric()) {
+            result = new Scalar.Or(result, inRange(operand, range.high(), range.low(), position));
+        }
+        return between.isNegated() ? ExprBinder.not(result) : result;
+    }
 
-private Scalar inRange(List<Scalar> operand, Expr low, Expr high, int position) {
- return new Scalar.And(compare(BinaryOperator.GE, operand, low, position), compare(BinaryOperator.LE, operand, high, position));
-}
+    private Scalar inRange(List<Scalar> operand, Expr low, Expr high, int position) {
+        return new Scalar.And(
+                compare(BinaryOperator.GE, operand, low, position),
+                compare(BinaryOperator.LE, operand, high, position));
+    }
 
     /**
      * 54001 if operands are too large to stand several times: nested, they would grow without end.
@@ -99,22 +118,34 @@ private Scalar inRange(List<Scalar> operand, Expr low, Expr high, int position) 
         }
     }
 
-    private List<Scalar> values(Expr row) { return exprs.bind(((Expr.Row) row).items()); }
+    private List<Scalar> values(Expr row) {
+        return exprs.bind(((Expr.Row) row).items());
+    }
 
-private static void checkWidths(List<Scalar> left, List<Scalar> right, int position) {
- if (left.size() != right.size()) { throw new SqlException(SqlState.SYNTAX_ERROR, "unequal number of entries in row expressions", position); }
- if (left.isEmpty()) { throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "cannot compare rows of zero length", position); }
- BindingContext.checkCount(left.size(), "compared fields", position);
-}
+    private static void checkWidths(List<Scalar> left, List<Scalar> right, int position) {
+        if (left.size() != right.size()) {
+            throw new SqlException(
+                    SqlState.SYNTAX_ERROR,
+                    "unequal number of entries in row expressions",
+                    position);
+        }
+        if (left.isEmpty()) {
+            throw new SqlException(
+                    SqlState.FEATURE_NOT_SUPPORTED, "cannot compare rows of zero length", position);
+        }
+        BindingContext.checkCount(left.size(), "compared fields", position);
+    }
 
-private Scalar compare(BinaryOperator operator, List<Scalar> left, Expr other, int position) {
- return other instanceof Expr.Row ? compare(operator, left, values(other), position) : exprs.operator(operator, row(left, position), exprs.bind(other), position);
-}
+    private Scalar compare(BinaryOperator operator, List<Scalar> left, Expr other, int position) {
+        return other instanceof Expr.Row
+                ? compare(operator, left, values(other), position)
+                : exprs.operator(operator, row(left, position), exprs.bind(other), position);
+    }
 
-/** {@code left operator right}, field by field. */
-Scalar compare(BinaryOperator operator, List<Scalar> left, List<Scalar> right, int position) {
- checkWidths(left, right, position);
- List<Scalar> all = new ArrayList<>(left);
+    /** {@code left operator right}, field by field. */
+    Scalar compare(BinaryOperator operator, List<Scalar> left, List<Scalar> right, int position) {
+        checkWidths(left, right, position);
+        List<Scalar> all = new ArrayList<>(left);
         all.addAll(right);
         checkRepeated(all, "comparison of rows", position);
         int last = left.size() - 1;

@@ -1,5 +1,4 @@
 package io.biplane.sql.bind;
-import java.util.ArrayList;
 
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Statement;
@@ -13,6 +12,7 @@ import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.typing.ArrayForms;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Binds the queries within expressions of one scope. */
@@ -26,9 +26,13 @@ final class SubqueryBinder {
     }
 
     /** Whether {@code binary} compares a row of values with the one row of a query. */
-static boolean comparesRow(Expr.Binary binary) { return binary.operator().isComparison() && binary.left() instanceof Expr.Row && binary.right() instanceof Expr.Subquery; }
+    static boolean comparesRow(Expr.Binary binary) {
+        return binary.operator().isComparison()
+                && binary.left() instanceof Expr.Row
+                && binary.right() instanceof Expr.Subquery;
+    }
 
-/** @param exprs binder of the expressions around the query */
+    /** @param exprs binder of the expressions around the query */
     Scalar bind(Expr expr, ExprBinder exprs) {
         Frame frame = new Frame(scope);
         if (expr instanceof Expr.Exists exists) {
@@ -42,11 +46,24 @@ static boolean comparesRow(Expr.Binary binary) { return binary.operator().isComp
         }
         if (expr instanceof Expr.Quantified quantified
                 && quantified.over() instanceof Expr.QueryQuantity over) {
-            Rel tests = compared(quantified.operator(), quantified.operand(), over.query(), quantified.position(), frame, exprs);
-return new Scalar.Subquery(quantified.isAll() ? Form.ALL : Form.ANY, tests, frame.arguments(), SqlType.BOOL); }
-if (expr instanceof Expr.Binary binary && binary.right() instanceof Expr.Subquery row) {
-Rel test = compared(binary.operator(), binary.left(), row.query(), binary.position(), frame, exprs);
-return new Scalar.Subquery(Form.VALUE, test, frame.arguments(), SqlType.BOOL); }
+            Rel tests = compared(
+                    quantified.operator(),
+                    quantified.operand(),
+                    over.query(),
+                    quantified.position(),
+                    frame,
+                    exprs);
+            return new Scalar.Subquery(
+                    quantified.isAll() ? Form.ALL : Form.ANY,
+                    tests,
+                    frame.arguments(),
+                    SqlType.BOOL);
+        }
+        if (expr instanceof Expr.Binary binary && binary.right() instanceof Expr.Subquery row) {
+            Rel test = compared(
+                    binary.operator(), binary.left(), row.query(), binary.position(), frame, exprs);
+            return new Scalar.Subquery(Form.VALUE, test, frame.arguments(), SqlType.BOOL);
+        }
         return array((Expr.ArrayQuery) expr, frame);
     }
 
@@ -70,23 +87,38 @@ return new Scalar.Subquery(Form.VALUE, test, frame.arguments(), SqlType.BOOL); }
      * The comparison is computed within the query, which so becomes a column of conditions; the
      * operand is passed in.
      */
-    private Rel compared(Expr.BinaryOperator operator, Expr operand, Statement.Select select, int position, Frame frame, ExprBinder exprs) {
- List<Scalar> values = exprs.bind(operand instanceof Expr.Row row ? row.items() : List.of(operand));
- BoundStatement.Select query = query(select, frame, position);
- if (query.outputs().size() != values.size()) {
-  throw new SqlException(SqlState.SYNTAX_ERROR, "subquery has too " + (query.outputs().size() > values.size() ? "many" : "few") + " columns", position);
- }
- List<Scalar> passed = new ArrayList<>();
- List<Scalar> columns = new ArrayList<>();
- for (int i = 0; i < values.size(); i++) {
-  BoundStatement.Output output = query.outputs().get(i);
-  columns.add(new Scalar.Column(i, output.type(), output.name()));
-  passed.add(frame.pass(exprs.coercion().implicit(values.get(i), output.type(), position).orElse(values.get(i))));
- }
- return new Rel.Project(query.rel(), List.of(new RowBinder(exprs).compare(operator, passed, columns, position)));
-}
+    private Rel compared(
+            Expr.BinaryOperator operator,
+            Expr operand,
+            Statement.Select select,
+            int position,
+            Frame frame,
+            ExprBinder exprs) {
+        List<Scalar> values =
+                exprs.bind(operand instanceof Expr.Row row ? row.items() : List.of(operand));
+        BoundStatement.Select query = query(select, frame, position);
+        if (query.outputs().size() != values.size()) {
+            throw new SqlException(
+                    SqlState.SYNTAX_ERROR,
+                    "subquery has too " + (query.outputs().size() > values.size() ? "many" : "few")
+                            + " columns",
+                    position);
+        }
+        List<Scalar> passed = new ArrayList<>();
+        List<Scalar> columns = new ArrayList<>();
+        for (int i = 0; i < values.size(); i++) {
+            BoundStatement.Output output = query.outputs().get(i);
+            columns.add(new Scalar.Column(i, output.type(), output.name()));
+            passed.add(frame.pass(exprs.coercion()
+                    .implicit(values.get(i), output.type(), position)
+                    .orElse(values.get(i))));
+        }
+        return new Rel.Project(
+                query.rel(),
+                List.of(new RowBinder(exprs).compare(operator, passed, columns, position)));
+    }
 
-private BoundStatement.Select oneColumn(Statement.Select select, Frame frame, int position) {
+    private BoundStatement.Select oneColumn(Statement.Select select, Frame frame, int position) {
         BoundStatement.Select query = query(select, frame, position);
         if (query.outputs().size() != 1) {
             throw new SqlException(

@@ -1,5 +1,4 @@
 package io.biplane.sql.codec;
-import io.biplane.sql.types.array.RecordValue;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
@@ -8,6 +7,7 @@ import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
+import io.biplane.sql.types.array.RecordValue;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
 
@@ -31,7 +31,7 @@ public final class ValueCodec {
     private static final int ROW = 1;
     private static final int ARRAY = 2;
     private static final int DECIMAL = 3;
-private static final int RECORD = 9;
+    private static final int RECORD = 9;
 
     /** Source: PostgreSQL {@code MAXDIM}, the most dimensions of an array. */
     private static final int DEPTH_MAX = 6;
@@ -55,9 +55,9 @@ private static final int RECORD = 9;
         } else if (value instanceof SqlArray array) {
             writeAll(out.varint(ARRAY), array.elements());
         } else if (value instanceof RecordValue row) {
-writeAll(out.varint(RECORD).bool(row.isNumbered()), row.fields());
-row.kinds().forEach(kind -> out.varint(kind.oid()));
-} else if (value instanceof BigDecimal decimal) {
+            writeAll(out.varint(RECORD).bool(row.isNumbered()), row.fields());
+            row.kinds().forEach(kind -> out.varint(kind.oid()));
+        } else if (value instanceof BigDecimal decimal) {
             out.varint(DECIMAL)
                     .signedVarint(decimal.scale())
                     .varBytes(decimal.unscaledValue().toByteArray());
@@ -120,20 +120,23 @@ row.kinds().forEach(kind -> out.varint(kind.oid()));
             case ROW -> readAll(in, depth + 1).toArray();
             case ARRAY -> new SqlArray(readAll(in, depth + 1));
             case RECORD -> readRecord(in, depth);
-case DECIMAL -> readDecimal(in);
+            case DECIMAL -> readDecimal(in);
             default -> readKind(in, oid);
         };
     }
 
     private static RecordValue readRecord(ByteReader in, int depth) {
- boolean isNumbered = in.bool();
- List<Object> fields = readAll(in, depth + 1);
- List<Kind> kinds = new ArrayList<>(fields.size());
- while (kinds.size() < fields.size()) { kinds.add(Types.withOid(in.varint32()).orElseThrow(() -> malformed("a field of an unknown type"))); }
- return new RecordValue(kinds, fields, isNumbered);
-}
+        boolean isNumbered = in.bool();
+        List<Object> fields = readAll(in, depth + 1);
+        List<Kind> kinds = new ArrayList<>(fields.size());
+        while (kinds.size() < fields.size()) {
+            kinds.add(Types.withOid(in.varint32())
+                    .orElseThrow(() -> malformed("a field of an unknown type")));
+        }
+        return new RecordValue(kinds, fields, isNumbered);
+    }
 
-private static BigDecimal readDecimal(ByteReader in) {
+    private static BigDecimal readDecimal(ByteReader in) {
         long scale = in.signedVarint();
         if (Math.abs(scale) > SCALE_MAX) {
             throw malformed("a decimal of scale " + scale);

@@ -30,7 +30,7 @@ public enum Unsupported {
             "a delimiter that differs from row to row", "Append it to the text by concat."),
     SEVERAL_SETS(
             "several set functions in one select list", "Call them in FROM, each with an alias."),
-    
+
     ARRAY_DIMENSIONS("an array of several dimensions", "Keep the inner arrays in rows, or JSONB."),
     TYPE("type %s", "Use one of the types that docs/sql.md lists."),
     TABLE_ELEMENT("%s in CREATE TABLE", "Leave it out and check in the application."),

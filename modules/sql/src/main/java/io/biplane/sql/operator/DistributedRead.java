@@ -128,7 +128,7 @@ final class DistributedRead {
                 return Promise.failed(error);
             }
             flows.rerun(error);
-            return here(plan, context);
+            return here(plan, context.withNothingKept());
         });
     }
 

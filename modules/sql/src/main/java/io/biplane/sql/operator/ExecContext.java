@@ -106,6 +106,11 @@ public record ExecContext(
         return new ExecContext(reads, eval, run, how, commonRows, kept);
     }
 
+    /** For a second attempt, which must not see the rows or failures that the first one kept. */
+    ExecContext withNothingKept() {
+        return new ExecContext(transaction, eval, run, reach, commonRows, new KeptRows());
+    }
+
     /** For the right side of an Apply. */
     ExecContext with(Object[] arguments) {
         return new ExecContext(transaction, eval.with(arguments), run, reach, commonRows, kept);

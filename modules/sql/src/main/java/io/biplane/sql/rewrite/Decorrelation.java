@@ -81,13 +81,23 @@ final class Decorrelation {
                     passing,
                     inner.on().map(this::outside)));
         }
-        if (right instanceof Rel.Join join && join.kind().isWide() && join.kind() != JoinKind.FULL && !Rels.isCorrelated(join.left())) {
- int width = leftWidth + join.leftWidth();
- Optional<Scalar> on = join.on().map(this::outside);
- return Optional.of(Rels.isCorrelated(join.right())
-  ? new Rel.Apply(join.kind(), crossed(join.left()), join.right(), new Rel.Passing(width, apply.passing().arguments()), on)
-  : new Rel.Join(join.kind(), crossed(join.left()), join.right(), width, on));
-}
+        if (right instanceof Rel.Join join
+                && join.kind().isWide()
+                && join.kind() != JoinKind.FULL
+                && !Rels.isCorrelated(join.left())) {
+            int width = leftWidth + join.leftWidth();
+            Optional<Scalar> on = join.on().map(this::outside);
+            return Optional.of(
+                    Rels.isCorrelated(join.right())
+                            ? new Rel.Apply(
+                                    join.kind(),
+                                    crossed(join.left()),
+                                    join.right(),
+                                    new Rel.Passing(width, apply.passing().arguments()),
+                                    on)
+                            : new Rel.Join(
+                                    join.kind(), crossed(join.left()), join.right(), width, on));
+        }
         return Optional.empty();
     }
 

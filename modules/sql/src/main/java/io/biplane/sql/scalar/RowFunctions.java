@@ -1,12 +1,15 @@
 package io.biplane.sql.scalar;
-import org.jspecify.annotations.NullMarked;
-import io.biplane.sql.error.SqlState;
+
 import io.biplane.sql.error.SqlException;
-import io.biplane.sql.types.array.RecordValue;
-import io.biplane.sql.types.array.RecordKind;
-import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.Null;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.Null;
+import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.array.RecordKind;
+import io.biplane.sql.types.array.RecordValue;
+
+import org.jspecify.annotations.NullMarked;
+
 import java.util.Arrays;
 import java.util.List;
 
@@ -14,26 +17,43 @@ import java.util.List;
 @NullMarked
 public final class RowFunctions {
     /** IS NULL of a row: all its fields are NULL. */
-    public static final Function IS_NULL = Function.lenient("all_null", List.of(), SqlType.BOOL,
-        values -> !(values[0] instanceof RecordValue row) || row.fields().stream().allMatch(field -> field == Null.NULL));
+    public static final Function IS_NULL = Function.lenient(
+            "all_null",
+            List.of(),
+            SqlType.BOOL,
+            values -> !(values[0] instanceof RecordValue row)
+                    || row.fields().stream().allMatch(field -> field == Null.NULL));
 
     /** IS NOT NULL of a row: none of its fields is NULL. */
-    public static final Function IS_NOT_NULL = Function.lenient("none_null", List.of(), SqlType.BOOL,
-        values -> values[0] instanceof RecordValue row && !row.fields().contains(Null.NULL));
+    public static final Function IS_NOT_NULL = Function.lenient(
+            "none_null",
+            List.of(),
+            SqlType.BOOL,
+            values -> values[0] instanceof RecordValue row && !row.fields().contains(Null.NULL));
 
     /** The field with a name from {@link RecordKind#fields}. */
-    public static final Function FIELD = Function.strict("record_field", List.of(), SqlType.INT8, values -> field((RecordValue) values[0], (String) values[1]));
+    public static final Function FIELD = Function.strict(
+            "record_field",
+            List.of(),
+            SqlType.INT8,
+            values -> field((RecordValue) values[0], (String) values[1]));
 
     private RowFunctions() {}
 
     /** The constructor of rows whose fields are of {@code kinds}. */
     public static Function row(List<Kind> kinds) {
-        return Function.lenient("row", kinds, SqlType.of(RecordKind.RECORD), values -> new RecordValue(kinds, Arrays.asList(values), false));
+        return Function.lenient(
+                "row",
+                kinds,
+                SqlType.of(RecordKind.RECORD),
+                values -> new RecordValue(kinds, Arrays.asList(values), false));
     }
 
     private static Object field(RecordValue row, String name) {
         if (!row.isNumbered()) {
-            throw new SqlException(SqlState.UNDEFINED_COLUMN, "could not identify column \"" + name + "\" in record data type");
+            throw new SqlException(
+                    SqlState.UNDEFINED_COLUMN,
+                    "could not identify column \"" + name + "\" in record data type");
         }
         return row.fields().get(RecordKind.RECORD.fields().indexOf(name));
     }

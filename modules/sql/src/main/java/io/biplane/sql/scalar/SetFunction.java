@@ -1,11 +1,11 @@
 package io.biplane.sql.scalar;
-import io.biplane.sql.types.array.RecordValue;
 
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.array.RecordValue;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
 
@@ -140,7 +140,10 @@ public record SetFunction(
     private static Iterator<Object[]> numbered(List<Object> elements) {
         List<Object[]> rows = new ArrayList<>(elements.size());
         for (Object element : elements) {
-            rows.add(new Object[] {new RecordValue(List.of(Kind.INT8, Kind.INT8), List.of(element, rows.size() + 1L), true)});
+            rows.add(new Object[] {
+                new RecordValue(
+                        List.of(Kind.INT8, Kind.INT8), List.of(element, rows.size() + 1L), true)
+            });
         }
         return rows.iterator();
     }

@@ -1,5 +1,4 @@
 package io.biplane.sql.typing;
-import io.biplane.sql.scalar.RowFunctions;
 
 import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.scalar.ArrayFunctions;
@@ -9,6 +8,7 @@ import io.biplane.sql.scalar.JsonFunctions;
 import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.RegularExpression;
+import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.SimpleCase;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
@@ -45,7 +45,10 @@ public final class Functions {
             }
         }
         List<Function> single = List.of(
-                Operators.NOT, RowFunctions.IS_NULL, RowFunctions.IS_NOT_NULL, RowFunctions.FIELD,
+                Operators.NOT,
+                RowFunctions.IS_NULL,
+                RowFunctions.IS_NOT_NULL,
+                RowFunctions.FIELD,
                 Operators.IS_NULL,
                 Operators.IS_TRUE,
                 Operators.IS_FALSE,
@@ -56,7 +59,7 @@ public final class Functions {
                 ArrayFunctions.JOINED);
         single.forEach(function -> FAMILIES.put(function.name(), kinds -> Optional.of(function)));
         FAMILIES.put("row", kinds -> Optional.of(RowFunctions.row(kinds)));
-FAMILIES.put("is_distinct", each(Operators::isDistinct));
+        FAMILIES.put("is_distinct", each(Operators::isDistinct));
         FAMILIES.put("greatest", each(kind -> Builtins.extreme(kind, 1)));
         FAMILIES.put("least", each(kind -> Builtins.extreme(kind, -1)));
         FAMILIES.put("to_jsonb", each(JsonFunctions::conversion));

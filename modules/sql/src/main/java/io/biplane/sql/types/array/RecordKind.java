@@ -1,39 +1,58 @@
 package io.biplane.sql.types.array;
-import org.jspecify.annotations.NullMarked;
+
 import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.SqlException;
-import io.biplane.sql.types.style.TextStyle;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.KeyWriter;
-import io.biplane.sql.types.Null;
 import io.biplane.sql.types.Kind;
-import java.io.ByteArrayOutputStream;
-import java.util.stream.IntStream;
-import java.util.function.BiFunction;
-import java.util.StringJoiner;
-import java.util.List;
+import io.biplane.sql.types.Null;
+import io.biplane.sql.types.style.TextStyle;
 
-/** Rows as values, such as {@code (1, 'a')}. Each {@link RecordValue} carries the kinds of its fields. */
+import org.jspecify.annotations.NullMarked;
+
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Rows as values, such as {@code (1, 'a')}. Each {@link RecordValue} carries the kinds of its
+ * fields.
+ */
 @NullMarked
 public final class RecordKind extends Kind {
     public static final RecordKind RECORD = new RecordKind();
 
-    private RecordKind() { super(new Entry("record", 2249, 0, Category.USER), RecordValue.class); }
+    private RecordKind() {
+        super(new Entry("record", 2249, 0, Category.USER), RecordValue.class);
+    }
 
-    /** Only the rows of {@code _pg_expandarray} have named fields: a number from an array, and its place. */
+    /**
+     * Only the rows of {@code _pg_expandarray} have named fields: a number from an array, and its
+     * place.
+     */
     @Override
-    public List<String> fields() { return List.of("x", "n"); }
+    public List<String> fields() {
+        return List.of("x", "n");
+    }
 
     @Override
-    public Object parse(String text) { throw DataErrors.invalidText("record", text); }
+    public Object parse(String text) {
+        throw DataErrors.invalidText("record", text);
+    }
 
     @Override
-    public String format(Object value) { return text((RecordValue) value, Kind::format); }
+    public String format(Object value) {
+        return text((RecordValue) value, Kind::format);
+    }
 
     @Override
-    public String format(Object value, TextStyle style) { return text((RecordValue) value, (kind, field) -> kind.format(field, style)); }
+    public String format(Object value, TextStyle style) {
+        return text((RecordValue) value, (kind, field) -> kind.format(field, style));
+    }
 
     /** {@code (7,,"a b")}; a NULL is nothing. Source: PostgreSQL 15 manual §8.16.6. */
     private static String text(RecordValue row, BiFunction<Kind, Object, String> format) {
@@ -46,21 +65,30 @@ public final class RecordKind extends Kind {
     }
 
     private static String quoted(String text) {
-        boolean isPlain = !text.isEmpty() && text.chars().noneMatch(c -> "(),\"\\ \t\n\013\f\r".indexOf(c) >= 0);
+        boolean isPlain = !text.isEmpty()
+                && text.chars().noneMatch(c -> "(),\"\\ \t\n\013\f\r".indexOf(c) >= 0);
         return isPlain ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\"\"") + '"';
     }
 
     @Override
-    public boolean isStyled() { return true; }
+    public boolean isStyled() {
+        return true;
+    }
 
     @Override
-    public boolean isReadByStyle() { return false; }
+    public boolean isReadByStyle() {
+        return false;
+    }
 
     /** A list, in which NULL is null. */
     @Override
     public Object toJava(Object value) {
         RecordValue row = (RecordValue) value;
-        return IntStream.range(0, row.fields().size()).mapToObj(i -> row.fields().get(i) == Null.NULL ? null : row.kinds().get(i).toJava(row.fields().get(i))).toList();
+        return IntStream.range(0, row.fields().size())
+                .mapToObj(i -> row.fields().get(i) == Null.NULL
+                        ? null
+                        : row.kinds().get(i).toJava(row.fields().get(i)))
+                .toList();
     }
 
     /** Each field with its type and length. Source: {@code record_send}. */
@@ -71,7 +99,8 @@ public final class RecordKind extends Kind {
         bytes.writeBytes(INT4.toBinary((long) row.fields().size()));
         for (int i = 0; i < row.fields().size(); i++) {
             Object field = row.fields().get(i);
-            byte[] content = field == Null.NULL ? new byte[0] : row.kinds().get(i).toBinary(field);
+            byte[] content =
+                    field == Null.NULL ? new byte[0] : row.kinds().get(i).toBinary(field);
             bytes.writeBytes(INT4.toBinary((long) row.kinds().get(i).oid()));
             bytes.writeBytes(INT4.toBinary(field == Null.NULL ? -1L : content.length));
             bytes.writeBytes(content);
@@ -80,7 +109,9 @@ public final class RecordKind extends Kind {
     }
 
     @Override
-    public Object fromBinary(byte[] bytes) { throw DataErrors.invalidBinary("record"); }
+    public Object fromBinary(byte[] bytes) {
+        throw DataErrors.invalidBinary("record");
+    }
 
     /** By the first fields that differ, with NULL first; 42804 for rows of different types. */
     @Override
@@ -88,13 +119,19 @@ public final class RecordKind extends Kind {
         RecordValue a = (RecordValue) left;
         RecordValue b = (RecordValue) right;
         if (a.fields().size() != b.fields().size()) {
-            throw new SqlException(SqlState.DATATYPE_MISMATCH, "cannot compare record types with different numbers of columns");
+            throw new SqlException(
+                    SqlState.DATATYPE_MISMATCH,
+                    "cannot compare record types with different numbers of columns");
         }
         for (int i = 0; i < a.fields().size(); i++) {
             Object one = a.fields().get(i);
             Object other = b.fields().get(i);
-            int order = one == Null.NULL || other == Null.NULL ? Boolean.compare(one != Null.NULL, other != Null.NULL) : common(a, b, i).compare(one, other);
-            if (order != 0) { return order; }
+            int order = one == Null.NULL || other == Null.NULL
+                    ? Boolean.compare(one != Null.NULL, other != Null.NULL)
+                    : common(a, b, i).compare(one, other);
+            if (order != 0) {
+                return order;
+            }
         }
         return 0;
     }
@@ -103,24 +140,39 @@ public final class RecordKind extends Kind {
         Kind one = a.kinds().get(field);
         Kind other = b.kinds().get(field);
         if (!one.general().equals(other.general())) {
-            throw new SqlException(SqlState.DATATYPE_MISMATCH, "cannot compare dissimilar column types " + one.sqlName() + " and " + other.sqlName() + " at record column " + (field + 1));
+            throw new SqlException(
+                    SqlState.DATATYPE_MISMATCH,
+                    "cannot compare dissimilar column types " + one.sqlName() + " and "
+                            + other.sqlName() + " at record column " + (field + 1));
         }
         return one;
     }
 
     @Override
-    public boolean hasEqualVariants() { return true; }
+    public boolean hasEqualVariants() {
+        return true;
+    }
 
     @Override
-    public boolean isIndexable() { return false; }
+    public boolean isIndexable() {
+        return false;
+    }
 
     @Override
-    public void writeKey(KeyWriter writer, Object value) { throw notStored(); }
+    public void writeKey(KeyWriter writer, Object value) {
+        throw notStored();
+    }
 
     @Override
-    public Object readKey(KeyReader reader) { throw notStored(); }
+    public Object readKey(KeyReader reader) {
+        throw notStored();
+    }
 
     private static SqlException notStored() {
-        return SqlError.of(SqlState.INVALID_TABLE_DEFINITION, "a column cannot have the pseudo-type record").hint("Store each field in a column of its own.").toException();
+        return SqlError.of(
+                        SqlState.INVALID_TABLE_DEFINITION,
+                        "a column cannot have the pseudo-type record")
+                .hint("Store each field in a column of its own.")
+                .toException();
     }
 }
