@@ -154,7 +154,11 @@ final class Publisher {
             catalogs.createTable(
                     transaction,
                     nameOf(table),
-                    plan.unit().isCluster() ? table : table.with(access.ofNewTable(user), 1),
+                    RestoredKeys.rewrite(
+                            plan.unit().isCluster()
+                                    ? table
+                                    : table.with(access.ofNewTable(user), 1),
+                            ids),
                     Objects.requireNonNull(ids.get(table.id())),
                     Objects.requireNonNull(ids.get(table.databaseId())));
         }

@@ -96,6 +96,9 @@ public final class RestorePlanner {
                 point,
                 select(metadata.catalog(), coverage, database),
                 metadata.catalog());
+        if (!statement.skipsMissingForeignKeys()) {
+            RestoredKeys.checkComplete(metadata.catalog(), plan.tables());
+        }
         String description = Unparser.unparse(
                 statement.from("/" + point.chain().full().folder(), collection.uri()));
         return Transactions.run(

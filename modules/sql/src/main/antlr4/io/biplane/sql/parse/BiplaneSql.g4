@@ -152,10 +152,16 @@ lockingClause
 // ---- changes ----
 
 insert
-    : (INSERT | UPSERT) INTO tableName nameList?
-      (DEFAULT VALUES | select)
-      (ON CONFLICT nameList? DO (NOTHING | UPDATE SET assignment (COMMA assignment)* where?))?
-      returning?
+    : (INSERT | UPSERT) INTO tableName (AS name)? nameList? overriding?
+      (DEFAULT VALUES | select) onConflict? returning?
+    ;
+
+/** SYSTEM, USER and VALUE are matched as names. */
+overriding : OVERRIDING name name ;
+
+onConflict
+    : ON CONFLICT (nameList predicate=where? | ON CONSTRAINT name)?
+      DO (NOTHING | UPDATE SET assignment (COMMA assignment)* condition=where?)
     ;
 
 valueRow : LPAREN valueItem (COMMA valueItem)* RPAREN ;
@@ -163,12 +169,13 @@ valueItem : DEFAULT | expr ;
 returning : RETURNING (NOTHING | selectItem (COMMA selectItem)*) ;
 
 update
-    : UPDATE tableName (AS name | bareAlias)? SET assignment (COMMA assignment)* where? returning?
+    : UPDATE tableName (AS name | bareAlias)? SET assignment (COMMA assignment)*
+      (FROM tableRef (COMMA tableRef)*)? where? returning?
     ;
 
-assignment : name EQ valueItem ;
+assignment : name EQ valueItem | nameList EQ (LPAREN select RPAREN | ROW? valueRow) ;
 
-delete : DELETE FROM tableName (AS name | bareAlias)? where? returning? ;
+delete : DELETE FROM tableName (AS name | bareAlias)? (USING tableRef (COMMA tableRef)*)? where? returning? ;
 
 // ---- schema ----
 
@@ -206,7 +213,7 @@ tableConstraint
 references : REFERENCES tableName nameList? (MATCH_WORD (FULL | kind=name))? referentialAction* ;
 referentialAction : ON (DELETE | UPDATE) (CASCADE | RESTRICT | SET (NULL | DEFAULT) nameList? | NO name) ;
 constraintTiming : NOT? DEFERRABLE | INITIALLY (IMMEDIATE | IDENTIFIER) ;
-constraintWord : GENERATED | IDENTITY | MATCH_WORD | NO ;
+constraintWord : GENERATED | IDENTITY | MATCH_WORD | NO | OVERRIDING ;
 
 createIndex
     : CREATE UNIQUE? INDEX (IF NOT EXISTS)? name? ON tableName indexColumns storing? where?
@@ -676,7 +683,7 @@ CLOSE : 'close' ; CURSOR : 'cursor' ; DECLARE : 'declare' ; FETCH : 'fetch' ; MO
 EXCLUDE : 'exclude' ; FOLLOWING : 'following' ; NATURAL : 'natural' ; PRECEDING : 'preceding' ; WINDOW : 'window' ;
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 DEFERRABLE : 'deferrable' ; FOREIGN : 'foreign' ; GENERATED : 'generated' ; IDENTITY : 'identity' ; INITIALLY : 'initially' ;
-MATCH_WORD : 'match' ; NO : 'no' ;
+OVERRIDING : 'overriding' ; MATCH_WORD : 'match' ; NO : 'no' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 CAPABILITIES : 'capabilities' ; CAPABILITY : 'capability' ;

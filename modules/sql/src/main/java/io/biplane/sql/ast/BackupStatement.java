@@ -96,6 +96,7 @@ public sealed interface BackupStatement extends RecoveryStatement {
             String collection,
             Optional<Expr> asOf,
             Optional<Name> newName,
+            boolean skipsMissingForeignKeys,
             boolean isDetached)
             implements BackupStatement {
 
@@ -116,7 +117,14 @@ public sealed interface BackupStatement extends RecoveryStatement {
 
         /** The same restore with another source. */
         public Restore from(String newSubdirectory, String newCollection) {
-            return new Restore(targets, newSubdirectory, newCollection, asOf, newName, isDetached);
+            return new Restore(
+                    targets,
+                    newSubdirectory,
+                    newCollection,
+                    asOf,
+                    newName,
+                    skipsMissingForeignKeys,
+                    isDetached);
         }
     }
 

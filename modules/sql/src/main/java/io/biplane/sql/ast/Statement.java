@@ -8,6 +8,7 @@ import io.biplane.sql.exec.TxnPriority;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One statement as written. */
 public sealed interface Statement
@@ -20,32 +21,69 @@ public sealed interface Statement
                 RangeStatement,
                 RecoveryStatement {
     /** Statements that are bound against the catalog and planned. */
-    sealed interface Plannable extends Statement {}
+    sealed interface Plannable extends Statement {
+        /** Itself, or the parts and then the body of a {@link WithChanges}. */
+        default List<Plannable> statements() {
+            return List.of(this);
+        }
+    }
 
     /** Any query: {@code [WITH …] body [ORDER BY …] [LIMIT …]}. */
     record Select(List<Query.CommonTable> with, Query.Body body, Ordering ordering)
             implements Plannable {}
 
-    /**
-     * Without {@code columns} all of the table's, in its order.
-     *
-     * @param conflictTarget the columns behind ON CONFLICT; without any, all that is unique
-     */
+    /** Without {@code columns} all of the table's, in its order. */
     record Insert(
-            ConflictAction onConflict,
-            List<Name> conflictTarget,
             TableName table,
+            Optional<String> alias,
             List<Name> columns,
+            Overriding overriding,
             InsertSource source,
+            OnConflict conflict,
             List<Item> returning)
             implements Plannable {}
+
+    /** Whose values of identity columns are ignored. */
+    enum Overriding {
+        NOTHING,
+        SYSTEM,
+        USER
+    }
+
+    /**
+     * What INSERT does about conflicts.
+     *
+     * @param columns of the unique index that is meant; without them or {@code constraint}, all are
+     * @param predicate of that index, if it is partial
+     * @param where which of the conflicting rows are updated
+     */
+    record OnConflict(
+            ConflictAction action,
+            List<Name> columns,
+            Optional<Expr> predicate,
+            Optional<Name> constraint,
+            List<Assignment> assignments,
+            Optional<Expr> where) {
+        /** Of a statement without the clause. */
+        public static OnConflict of(ConflictAction action) {
+            return new OnConflict(
+                    action,
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty());
+        }
+    }
 
     /** What happens to a row whose key exists. */
     enum ConflictAction {
         FAIL,
         DO_NOTHING,
         /** UPSERT. */
-        OVERWRITE
+        OVERWRITE,
+        /** ON CONFLICT DO UPDATE. */
+        UPDATE
     }
 
     /** Where inserted rows come from. */
@@ -62,15 +100,34 @@ public sealed interface Statement
             TableName table,
             Optional<String> alias,
             List<Assignment> assignments,
+            Optional<Query.Source> from,
             Optional<Expr> where,
             List<Item> returning)
             implements Plannable {}
 
-    record Assignment(Name column, Expr value) {}
+    /** @param value a subquery if there are several columns */
+    record Assignment(List<Name> columns, Expr value) {}
 
     record Delete(
-            TableName table, Optional<String> alias, Optional<Expr> where, List<Item> returning)
+            TableName table,
+            Optional<String> alias,
+            Optional<Query.Source> using,
+            Optional<Expr> where,
+            List<Item> returning)
             implements Plannable {}
+
+    /** A WITH at the top level that precedes or contains a change. */
+    record WithChanges(boolean isRecursive, List<WithPart> parts, Plannable body)
+            implements Plannable {
+        @Override
+        public List<Plannable> statements() {
+            return Stream.concat(parts.stream().map(WithPart::statement), Stream.of(body))
+                    .toList();
+        }
+    }
+
+    /** A query or a change that WITH names. */
+    record WithPart(Name name, List<Name> columns, Plannable statement) {}
 
     /**
      * The query within SPLIT AT or UNSPLIT AT. Its rows hold values of the first key columns of an

@@ -80,12 +80,15 @@ public final class Binder {
         return List.copyOf(tables);
     }
 
-    private static BoundStatement bind(Statement.Plannable statement, BindingContext context) {
+    static BoundStatement bind(Statement.Plannable statement, BindingContext context) {
         if (statement instanceof Statement.Select select) {
             return new QueryBinder(context).bind(select);
         }
         if (statement instanceof Statement.SplitPoints points) {
             return new SplitPointsBinder(context, points).bind();
+        }
+        if (statement instanceof Statement.WithChanges with) {
+            return WithChangesBinder.bind(with, context);
         }
         ChangeBinder changes = new ChangeBinder(context);
         if (statement instanceof Statement.Insert insert) {

@@ -76,6 +76,10 @@ final class BindingContext {
                 new Shared(catalog, database, parameters), Optional.empty(), List.of(), 0);
     }
 
+    CatalogSnapshot catalog() {
+        return shared.catalog;
+    }
+
     Parameters parameters() {
         return shared.parameters;
     }

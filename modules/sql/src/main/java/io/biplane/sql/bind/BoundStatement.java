@@ -9,6 +9,7 @@ import io.biplane.sql.types.SqlType;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A statement whose names and types are settled. */
 public sealed interface BoundStatement {
@@ -28,63 +29,112 @@ public sealed interface BoundStatement {
         }
     }
 
+    /** The changes in it, in the order in which they run. */
+    default List<Change> changes() {
+        return List.of();
+    }
+
+    /** INSERT, UPSERT, UPDATE or DELETE. */
+    sealed interface Change extends BoundStatement {
+        TableDescriptor table();
+
+        Returning returning();
+
+        BoundConstraints constraints();
+
+        @Override
+        default List<Output> outputs() {
+            return returning().outputs();
+        }
+
+        @Override
+        default List<Optional<ColumnOrigin>> origins() {
+            return ColumnOrigin.of(returning().columns(), returning().origins());
+        }
+
+        @Override
+        default List<Change> changes() {
+            return List.of(this);
+        }
+    }
+
     /**
-     * {@code source} gives whole rows of {@code table}; {@code given} are the ordinals the user
-     * named.
+     * @param source gives whole rows of {@code table}
+     * @param arbiters the unique indexes whose conflicts ON CONFLICT handles, by their place among
+     *     the secondary ones, or {@link #PRIMARY_KEY}. Partial ones come last
+     * @param given the ordinals that the user named
      */
     record Insert(
             TableDescriptor table,
             Rel source,
             ConflictAction onConflict,
-            List<Integer> conflictTarget,
+            List<Integer> arbiters,
             List<Integer> given,
-            Returning returning)
-            implements BoundStatement {
-        @Override
-        public List<Output> outputs() {
-            return returning.outputs();
-        }
+            Optional<ConflictUpdate> update,
+            Returning returning,
+            BoundConstraints constraints)
+            implements Change {
+        public static final int PRIMARY_KEY = -1;
+    }
 
-        @Override
-        public List<Optional<ColumnOrigin>> origins() {
-            return returning.origins(table);
+    /**
+     * ON CONFLICT DO UPDATE.
+     *
+     * @param id of the common table that its source reads. A row of it has the existing row's
+     *     columns, the proposed row's, and the proposed row's number
+     */
+    record ConflictUpdate(int id, Assigned assigned) {}
+
+    record Update(
+            TableDescriptor table,
+            Assigned assigned,
+            Returning returning,
+            BoundConstraints constraints)
+            implements Change {}
+
+    /** A SET list over {@code source}, whose rows begin with the old row. */
+    record Assigned(Rel source, List<Set> sets) {
+        List<Integer> ordinals() {
+            return sets.stream().map(Set::ordinal).toList();
         }
     }
 
-    /** {@code source} gives the old rows of {@code table}. */
-    record Update(TableDescriptor table, Rel source, List<Set> sets, Returning returning)
-            implements BoundStatement {
-        @Override
-        public List<Output> outputs() {
-            return returning.outputs();
-        }
-
-        @Override
-        public List<Optional<ColumnOrigin>> origins() {
-            return returning.origins(table);
-        }
-    }
-
-    /** A new value over the old row. */
+    /** A new value over a row of the source. */
     record Set(int ordinal, Scalar value) {}
 
-    record Delete(TableDescriptor table, Rel source, Returning returning)
-            implements BoundStatement {
+    record Delete(
+            TableDescriptor table, Rel source, Returning returning, BoundConstraints constraints)
+            implements Change {}
+
+    /**
+     * What a change gives back; empty for nothing.
+     *
+     * @param columns over the changed row, followed by the columns of FROM or USING
+     * @param origins of the columns that they are computed over
+     */
+    record Returning(
+            List<Scalar> columns, List<Output> outputs, List<Optional<ColumnOrigin>> origins) {}
+
+    /** A WITH that precedes or contains a change. */
+    record With(List<Step> steps, BoundStatement body) implements BoundStatement {
         @Override
         public List<Output> outputs() {
-            return returning.outputs();
+            return body.outputs();
         }
 
         @Override
         public List<Optional<ColumnOrigin>> origins() {
-            return returning.origins(table);
+            return body.origins();
+        }
+
+        @Override
+        public List<Change> changes() {
+            return Stream.concat(steps.stream().map(Step::statement), Stream.of(body))
+                    .flatMap(statement -> statement.changes().stream())
+                    .toList();
         }
     }
 
-    /** What a change gives back, over the changed row; empty for nothing. */
-    record Returning(List<Scalar> columns, List<Output> outputs) {
-        private List<Optional<ColumnOrigin>> origins(TableDescriptor table) {
-            return ColumnOrigin.of(columns, ColumnOrigin.of(new Rel.Table(table)));
-        }
-    }
+    /** A statement whose result is the common table {@code id}. */
+    record Step(int id, BoundStatement statement) {}
 }

@@ -13,6 +13,7 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.SqlParser;
+import io.biplane.sql.relation.ColumnOrigin;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Kind;
@@ -34,7 +35,7 @@ final class ChangeBinder {
     }
 
     BoundStatement insert(Statement.Insert insert) {
-        FromBinder.Bound target = target(insert.table(), Optional.empty());
+        FromBinder.Bound target = target(insert.table(), insert.alias());
         TableDescriptor table = changed(target, insert.table());
         List<Integer> given = givenOrdinals(insert, table);
         Rel source;
@@ -49,19 +50,29 @@ final class ChangeBinder {
             given = List.of();
             source = new Rel.Values(List.of(row(table, given, List.of())));
         }
-        List<Integer> conflictTarget = conflictTarget(insert.conflictTarget(), table);
+        ConflictBinder conflicts =
+                new ConflictBinder(context, table, target.scope(), insert.conflict());
+        List<Integer> arbiters = conflicts.arbiters();
+        Optional<BoundStatement.ConflictUpdate> update = conflicts.update();
+        ConflictAction action = insert.conflict().action();
         // A generated key means a new row. Rows restored from another simulation may have that key
         // already, and neither of the two rows may be lost silently.
-        boolean mustBeNew = generatesKeys(source, table)
-                && (insert.onConflict() == ConflictAction.OVERWRITE
+        boolean mustBeNew = update.isEmpty()
+                && generatesKeys(source, table)
+                && (action == ConflictAction.OVERWRITE
                         || table.indexes().stream().noneMatch(IndexDescriptor::isUnique));
+        List<Integer> updated = action == ConflictAction.OVERWRITE
+                ? given.stream().filter(ordinal -> !table.isKeyColumn(ordinal)).toList()
+                : update.map(one -> one.assigned().ordinals()).orElse(List.of());
         return new BoundStatement.Insert(
                 table,
                 source,
-                mustBeNew ? ConflictAction.FAIL : insert.onConflict(),
-                mustBeNew ? List.of() : conflictTarget,
+                mustBeNew ? ConflictAction.FAIL : action,
+                arbiters,
                 given,
-                returning(insert.returning(), target));
+                update,
+                returning(insert.returning(), target),
+                ConstraintBinder.ofInsert(context, table, updated));
     }
 
     /** Whether a key column of every row comes from {@code unique_rowid()}. */
@@ -72,24 +83,6 @@ final class ChangeBinder {
         return rows.stream()
                 .allMatch(row -> IntStream.range(0, row.size())
                         .anyMatch(i -> row.get(i) instanceof Scalar.RowId && table.isKeyColumn(i)));
-    }
-
-    /** Source: PostgreSQL 15 manual, INSERT, "unique index inference". */
-    private static List<Integer> conflictTarget(List<Name> columns, TableDescriptor table) {
-        List<Integer> target = columns.stream()
-                .map(column -> ordinal(table, column))
-                .distinct()
-                .sorted()
-                .toList();
-        boolean isUnique = table.isKeyedBy(target)
-                || table.indexes().stream().anyMatch(index -> index.isUniqueOver(target));
-        if (!target.isEmpty() && !isUnique) {
-            throw new SqlException(
-                    SqlState.INVALID_COLUMN_REFERENCE,
-                    "there is no unique or exclusion constraint matching the ON CONFLICT specification",
-                    columns.get(0).position());
-        }
-        return target;
     }
 
     private FromBinder.Bound target(Query.TableName name, Optional<String> alias) {
@@ -112,7 +105,7 @@ final class ChangeBinder {
         return ordinals;
     }
 
-    private static int ordinal(TableDescriptor table, Name column) {
+    static int ordinal(TableDescriptor table, Name column) {
         return table.ordinal(column.text())
                 .orElseThrow(() -> new SqlException(
                         SqlState.UNDEFINED_COLUMN,
@@ -121,7 +114,7 @@ final class ChangeBinder {
                         column.position()));
     }
 
-    private static SqlException assignedTwice(SqlState state, Name column) {
+    static SqlException assignedTwice(SqlState state, Name column) {
         return new SqlException(
                 state,
                 "multiple assignments to the same column \"" + column.text() + "\"",
@@ -158,7 +151,7 @@ final class ChangeBinder {
         }
     }
 
-    private Scalar value(ExprBinder exprs, Expr expr, ColumnDescriptor column) {
+    Scalar value(ExprBinder exprs, Expr expr, ColumnDescriptor column) {
         if (expr instanceof Expr.Default) {
             return defaultValue(column);
         }
@@ -175,7 +168,7 @@ final class ChangeBinder {
         return row;
     }
 
-    private Scalar defaultValue(ColumnDescriptor column) {
+    Scalar defaultValue(ColumnDescriptor column) {
         if (column.defaultSql().isEmpty()) {
             return new Scalar.Constant(Null.NULL, column.type().base());
         }
@@ -231,39 +224,52 @@ final class ChangeBinder {
     BoundStatement update(Statement.Update update) {
         FromBinder.Bound target = target(update.table(), update.alias());
         TableDescriptor table = changed(target, update.table());
-        ExprBinder exprs =
-                new ExprBinder(target.scope(), context, AggregateCollector.none("UPDATE"));
-        List<BoundStatement.Set> sets = new ArrayList<>();
-        for (Statement.Assignment assignment : update.assignments()) {
-            int ordinal = ordinal(table, assignment.column());
-            if (sets.stream().anyMatch(set -> set.ordinal() == ordinal)) {
-                throw assignedTwice(SqlState.SYNTAX_ERROR, assignment.column());
-            }
-            Scalar value = value(exprs, assignment.value(), table.column(ordinal));
-            sets.add(new BoundStatement.Set(ordinal, value));
-        }
+        FromBinder.Bound source = source(target, update.from(), update.where());
+        BoundStatement.Assigned assigned = new AssignmentBinder(
+                        context, table, source.rel(), source.scope())
+                .bind(update.assignments());
         return new BoundStatement.Update(
                 table,
-                filtered(target, update.where()),
-                sets,
-                returning(update.returning(), target));
+                assigned,
+                returning(update.returning(), source),
+                ConstraintBinder.ofUpdate(context, table, assigned.ordinals()));
     }
 
     BoundStatement delete(Statement.Delete delete) {
         FromBinder.Bound target = target(delete.table(), delete.alias());
+        TableDescriptor table = changed(target, delete.table());
+        FromBinder.Bound source = source(target, delete.using(), delete.where());
         return new BoundStatement.Delete(
-                changed(target, delete.table()),
-                filtered(target, delete.where()),
-                returning(delete.returning(), target));
+                table,
+                source.rel(),
+                returning(delete.returning(), source),
+                ConstraintBinder.ofDelete(context, table));
     }
 
-    private Rel filtered(FromBinder.Bound target, Optional<Expr> where) {
-        if (where.isEmpty()) {
-            return target.rel();
+    /** The rows to change, each followed by the columns of {@code others}. */
+    private FromBinder.Bound source(
+            FromBinder.Bound target, Optional<Query.Source> others, Optional<Expr> where) {
+        if (others.isEmpty()) {
+            return new FromBinder.Bound(
+                    filtered(target.rel(), target.scope(), where), target.scope());
         }
-        ExprBinder exprs =
-                new ExprBinder(target.scope(), context, AggregateCollector.none("WHERE"));
-        return new Rel.Filter(target.rel(), exprs.condition(where.get(), "WHERE"));
+        FromBinder.Bound from = new FromBinder(context).bind(others);
+        Scope scope = target.scope().join(from.scope());
+        return new FromBinder.Bound(
+                JoinedTarget.of(
+                        (Rel.Table) target.rel(), from.rel(), scope, condition(scope, where)),
+                scope);
+    }
+
+    Rel filtered(Rel rel, Scope scope, Optional<Expr> where) {
+        return condition(scope, where)
+                .<Rel>map(condition -> new Rel.Filter(rel, condition))
+                .orElse(rel);
+    }
+
+    private Optional<Scalar> condition(Scope scope, Optional<Expr> where) {
+        return where.map(expr -> new ExprBinder(scope, context, AggregateCollector.none("WHERE"))
+                .condition(expr, "WHERE"));
     }
 
     private Returning returning(List<Query.Item> items, FromBinder.Bound target) {
@@ -293,6 +299,7 @@ final class ChangeBinder {
                 outputs.add(new Output(name, scalar.type()));
             }
         }
-        return new Returning(columns, outputs);
+        return new Returning(
+                columns, outputs, columns.isEmpty() ? List.of() : ColumnOrigin.of(target.rel()));
     }
 }

@@ -82,9 +82,13 @@ final class QueryBinder {
 
     /** {@code table} with the columns {@code outputs}, under the names that it gives them. */
     static BindingContext.CommonTable named(Query.CommonTable table, int id, List<Output> outputs) {
-        Query.Alias alias = new Query.Alias(table.name().text(), table.columns());
-        Scope renamed =
-                Scope.of(outputs, alias.name()).renamed(alias, table.name().position());
+        return named(table.name(), table.columns(), id, outputs);
+    }
+
+    static BindingContext.CommonTable named(
+            Query.Name name, List<Query.Name> columns, int id, List<Output> outputs) {
+        Query.Alias alias = new Query.Alias(name.text(), columns);
+        Scope renamed = Scope.of(outputs, alias.name()).renamed(alias, name.position());
         List<Output> named = new ArrayList<>();
         for (int i = 0; i < renamed.width(); i++) {
             named.add(new Output(renamed.column(i).name(), renamed.column(i).type()));

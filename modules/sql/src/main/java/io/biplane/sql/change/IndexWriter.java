@@ -1,17 +1,14 @@
 package io.biplane.sql.change;
 
 import io.biplane.base.key.Key;
-import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
-import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
-import io.biplane.sql.types.Null;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,9 +33,9 @@ final class IndexWriter {
     private final TreeSet<Key> left = new TreeSet<>();
     private final TreeMap<Key, Entry> taken = new TreeMap<>();
 
-    IndexWriter(PhysicalPlan.Change change, ExecContext context) {
-        this.table = change.table();
-        this.partial = change.partial();
+    IndexWriter(StoredTable table, List<PhysicalPlan.Partial> partial, ExecContext context) {
+        this.table = table;
+        this.partial = partial;
         this.context = context.eval();
         this.held = context.heldRows();
     }
@@ -62,30 +59,6 @@ final class IndexWriter {
                 throw ChangeExecutor.duplicate(index, row.get()).toException();
             }
         }
-    }
-
-    /**
-     * The keys by which a row would conflict with another.
-     *
-     * @param target as {@link PhysicalPlan.Insert#conflictTarget}
-     */
-    List<Key> conflicting(Object[] row, List<Integer> target) {
-        List<Key> keys = new ArrayList<>();
-        TableDescriptor described = table.descriptor();
-        if (target.isEmpty() || described.isKeyedBy(target)) {
-            keys.add(table.key(row));
-        }
-        for (int i = 0; i < table.secondary().size(); i++) {
-            IndexDescriptor index = described.indexes().get(i);
-            boolean isMeant = target.isEmpty() ? index.isUnique() : index.isUniqueOver(target);
-            if (isMeant
-                    && hasEntry(i, row)
-                    && index.columns().stream()
-                            .noneMatch(column -> row[column.ordinal()] == Null.NULL)) {
-                keys.add(table.secondary().get(i).key(row));
-            }
-        }
-        return keys;
     }
 
     private boolean hasEntry(int index, Object[] row) {

@@ -1,91 +1,116 @@
 package io.biplane.sql.change;
 
 import io.biplane.base.key.Key;
-import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.Promise;
-import io.biplane.sql.operator.ExecContext;
-import io.biplane.sql.operator.PlanExecutor.Outcome;
+import io.biplane.sql.operator.Operator;
+import io.biplane.sql.operator.PlanExecutor;
 import io.biplane.sql.plan.PhysicalPlan;
-import io.biplane.sql.scalar.Evaluator;
+import io.biplane.sql.plan.PlanNode;
+import io.biplane.sql.scalar.EvalContext;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
- * One UPDATE: takes the old rows batch by batch and buffers the new ones. State: the rows whose key
- * changes, which wait for all others.
+ * UPDATE and DELETE: locks the rows of the source and changes each once. A source row begins with
+ * the table's columns, and may go on with those of other tables and of subqueries.
  */
 final class UpdateRun {
-    private final PhysicalPlan.Update update;
-    private final ExecContext context;
-    private final IndexWriter indexes;
-    private final ChangedRows changed;
-    private final TreeSet<Key> left = new TreeSet<>();
-    private final TreeMap<Key, Object[]> moved = new TreeMap<>();
+    private UpdateRun() {}
 
-    UpdateRun(PhysicalPlan.Update update, ExecContext context) {
-        this.update = update;
-        this.context = context;
-        this.indexes = new IndexWriter(update, context);
-        this.changed = new ChangedRows(update.returning(), context);
+    static Promise<Boolean> update(PhysicalPlan.Update update, ChangeRun run) {
+        TableDescriptor table = update.table().descriptor();
+        List<Integer> ordinals =
+                update.sets().stream().map(PhysicalPlan.Set::ordinal).toList();
+        boolean mayMove = ordinals.stream().anyMatch(table::isKeyColumn);
+        return forEach(update, !mayMove && streams(update, ordinals), run, old -> {
+            Object[] row = assigned(table, old, update.sets(), run.context().eval());
+            run.writer().update(old, row, mayMove);
+            run.changed().add(old.length == row.length ? row : over(old, row));
+        });
     }
 
-    void change(List<Object[]> rows) {
-        StoredTable table = update.table();
-        for (Object[] old : rows) {
-            // Behind the table's columns the source may have some that the new values need.
-            Object[] row = Arrays.copyOf(old, table.descriptor().columns().size());
-            for (PhysicalPlan.Set set : update.sets()) {
-                Evaluator value = context.eval().evaluator(set.value());
-                row[set.ordinal()] = value.evaluate(old, context.eval());
-            }
-            ChangeExecutor.checkNotNull(table, row);
-            indexes.change(Optional.of(old), Optional.of(row));
-            Key key = table.key(row);
-            Key oldKey = mayMove() ? table.key(old) : key;
-            if (key.equals(oldKey)) {
-                context.transaction().put(key, table.value(row));
+    /** The table's row after {@code sets}, which are computed over all of {@code source}. */
+    static Object[] assigned(
+            TableDescriptor table, Object[] source, List<PhysicalPlan.Set> sets, EvalContext eval) {
+        Object[] row = Arrays.copyOf(source, table.columns().size());
+        for (PhysicalPlan.Set set : sets) {
+            row[set.ordinal()] = eval.evaluator(set.value()).evaluate(source, eval);
+        }
+        return row;
+    }
+
+    /** RETURNING sees the new row beside the other tables' columns. */
+    private static Object[] over(Object[] source, Object[] row) {
+        Object[] both = source.clone();
+        System.arraycopy(row, 0, both, 0, row.length);
+        return both;
+    }
+
+    static Promise<Boolean> delete(PhysicalPlan.Delete delete, ChangeRun run) {
+        return forEach(delete, streams(delete, List.of()), run, row -> {
+            run.writer().delete(row);
+            run.changed().add(row);
+        });
+    }
+
+    /**
+     * Whether rows may be changed while others are still being read: nothing reads the table but
+     * one scan, and no change moves a row to where the scan has yet to come.
+     */
+    private static boolean streams(PhysicalPlan.Change change, List<Integer> ordinals) {
+        PlanNode node = change.source();
+        while (!(node instanceof PlanNode.Scan)) {
+            if (node instanceof PlanNode.Filter filter) {
+                node = filter.input();
+            } else if (node instanceof PlanNode.Project project) {
+                node = project.input();
+            } else if (node instanceof PlanNode.IndexJoin join) {
+                node = join.input();
             } else {
-                left.add(oldKey);
-                if (moved.put(key, row) != null) {
-                    throw ChangeExecutor.duplicate(table.primary(), row).toException();
+                return false;
+            }
+        }
+        StoredIndex index = ((PlanNode.Scan) node).index();
+        for (int i = 0; i < index.keyLength(); i++) {
+            if (ordinals.contains(index.keyOrdinal(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Has {@code action} take all rows to change, locked: as they come, or all at once. */
+    private static Promise<Boolean> forEach(
+            PhysicalPlan.Change change,
+            boolean isStreaming,
+            ChangeRun run,
+            Consumer<Object[]> action) {
+        Operator rows = PlanExecutor.openLocked(change.source(), change.table(), run.context());
+        if (isStreaming && run.isAlone()) {
+            return forEach(rows, action);
+        }
+        return rows.drain(run.context().heldRows()).map(all -> {
+            // A join can give a row several times. As in PostgreSQL, one of them counts.
+            TreeSet<Key> seen = new TreeSet<>();
+            for (Object[] row : all) {
+                Key key = change.table().key(row);
+                if (seen.add(key) && !run.isTaken(key)) {
+                    action.accept(row);
                 }
             }
-            changed.add(row);
-        }
-    }
-
-    private boolean mayMove() {
-        return update.sets().stream()
-                .anyMatch(set -> update.table().descriptor().isKeyColumn(set.ordinal()));
-    }
-
-    Promise<Outcome> finish() {
-        return move().flatMap(done -> indexes.write(context.transaction()))
-                .map(done -> changed.outcome());
-    }
-
-    /** Rows whose key changes: their new keys must be free, or be left by other rows. */
-    private Promise<Boolean> move() {
-        if (moved.isEmpty()) {
-            return Promise.ready(true);
-        }
-        StoredTable table = update.table();
-        List<Key> keys = new ArrayList<>(moved.keySet());
-        return context.transaction().get(keys).map(existing -> {
-            for (int i = 0; i < keys.size(); i++) {
-                if (existing.get(i).isPresent() && !left.contains(keys.get(i))) {
-                    Object[] row = moved.get(keys.get(i));
-                    throw ChangeExecutor.duplicate(table.primary(), row).toException();
-                }
-            }
-            left.forEach(key -> context.transaction().delete(key));
-            moved.forEach((key, row) -> context.transaction().put(key, table.value(row)));
             return true;
+        });
+    }
+
+    private static Promise<Boolean> forEach(Operator rows, Consumer<Object[]> action) {
+        return rows.next().flatMap(batch -> {
+            batch.rows().forEach(action);
+            return batch.isLast() ? Promise.ready(true) : forEach(rows, action);
         });
     }
 }

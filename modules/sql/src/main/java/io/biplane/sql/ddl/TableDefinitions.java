@@ -8,7 +8,6 @@ import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextSettings;
@@ -33,10 +32,6 @@ final class TableDefinitions {
      */
     static TableDescriptor describe(Statement.CreateTable create, long id, TextSettings settings) {
         List<ColumnDescriptor> columns = new ArrayList<>();
-        if (create.constraints().stream()
-                .anyMatch(one -> !(one instanceof ConstraintDefinition.PrimaryKey))) {
-            throw Unsupported.TABLE_ELEMENT.at(0, "CHECK or REFERENCES").toException();
-        }
         if (create.columns().size() > COLUMNS_MAX) {
             throw new SqlException(
                     SqlState.TOO_MANY_COLUMNS,

@@ -12,8 +12,8 @@ public enum Unsupported {
             "a reference to a later WITH query", "Define each query before those that read it."),
     ORDERED_RECURSION(
             "ORDER BY or LIMIT in a recursive query", "Put it on the query that reads the result."),
-    CHANGE_IN_WITH("a change within WITH", "Make the change first, in the same transaction."),
-    WITH_BEFORE_CHANGE("WITH before a change", "Write the query where its table is read."),
+    CHANGE_IN_WITH(
+            "a change in a nested WITH", "Move it to the WITH that the statement begins with."),
     FULL_JOIN_SUBQUERY(
             "a subquery in the condition of FULL JOIN", "Compute it as a column of one side."),
     WINDOW_AGGREGATE("%s in an aggregate with OVER", "Apply it in a subquery in FROM."),
@@ -45,8 +45,6 @@ public enum Unsupported {
     INDEX_IN_TRANSACTION(
             "%s in a transaction that has not made the table",
             "Send it alone: outside BEGIN, in a message of its own."),
-    ON_CONFLICT_UPDATE(
-            "ON CONFLICT DO UPDATE", "Use UPSERT to overwrite the row with the same primary key."),
     ROUTINE("a user-defined function or procedure", "Write its statements in the application."),
     TRIGGER("a trigger", "Make its changes in the application, in the same transaction."),
     PARTITION("table partitioning", "Leave it out: tables are split into ranges automatically."),

@@ -62,6 +62,16 @@ public final class CountingTransaction implements KvTransaction {
                 .recover(this::stopWaiting);
     }
 
+    @Override
+    public Promise<List<ScanPage>> scan(List<Span> spans, int maxRows) {
+        return counted(() -> inner.scan(spans, maxRows)).then(pages -> pages.forEach(this::count));
+    }
+
+    @Override
+    public Promise<Boolean> holdReads(List<Span> spans) {
+        return counted(() -> inner.holdReads(spans));
+    }
+
     /** A cancelled statement gives up its places in the queues. */
     private <T> Promise<T> stopWaiting(SqlError error) {
         if (cancellation.reason().isPresent()) {
@@ -71,16 +81,22 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     private Promise<ScanPage> countedScan(Supplier<Promise<ScanPage>> read) {
+        return counted(read).then(this::count);
+    }
+
+    private <T> Promise<T> counted(Supplier<Promise<T>> read) {
         if (cancellation.reason().isPresent()) {
             return Promise.failed(cancellation.reason().get());
         }
         work.addKvRequest();
-        return cancellation.orCancelled(read.get()).then(page -> {
-            work.addRowsRead(page.rows().size());
-            for (ScanPage.Pair pair : page.rows()) {
-                work.addKvBytesRead(pair.key().length() + pair.value().length);
-            }
-        });
+        return cancellation.orCancelled(read.get());
+    }
+
+    private void count(ScanPage page) {
+        work.addRowsRead(page.rows().size());
+        for (ScanPage.Pair pair : page.rows()) {
+            work.addKvBytesRead(pair.key().length() + pair.value().length);
+        }
     }
 
     @Override

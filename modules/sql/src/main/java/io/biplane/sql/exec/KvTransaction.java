@@ -5,6 +5,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.error.SqlError;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,6 +55,28 @@ public interface KvTransaction {
         return scan(span, maxRows, reverse);
     }
 
+    /**
+     * A page of each span, as {@link #scan(Span, int, boolean)} gives it, in one request if
+     * possible.
+     */
+    default Promise<List<ScanPage>> scan(List<Span> spans, int maxRows) {
+        Promise<List<ScanPage>> pages = Promise.ready(new ArrayList<>());
+        for (Span span : spans) {
+            pages = pages.flatMap(
+                    all -> scan(span, maxRows, false).then(all::add).map(page -> all));
+        }
+        return pages;
+    }
+
+    /**
+     * Has the commit validate these spans, which the current snapshot has read, even after
+     * {@link #newSnapshot}. Fails with 40001 if one has changed already, so that the statement can
+     * run again with its locks.
+     */
+    default Promise<Boolean> holdReads(List<Span> spans) {
+        return Promise.ready(true);
+    }
+
     /** Has no effect after the first lock. */
     default void setPriority(TxnPriority priority) {}
 
@@ -87,7 +110,8 @@ public interface KvTransaction {
 
     /**
      * For READ COMMITTED: the next read chooses a new snapshot. Of the reads so far, the commit
-     * validates only those of keys that are locked or written.
+     * validates only those of keys that are locked or written, and those given to
+     * {@link #holdReads}.
      */
     default void newSnapshot() {}
 

@@ -52,6 +52,11 @@ public final class PlanExecutor {
         return LockOperator.of(new PlanNode.Lock(node, List.of(locked), Optional.empty()), context);
     }
 
+    /** A context in which {@code rows} are the common table {@code id}, pulled when first read. */
+    public static ExecContext define(int id, Operator rows, ExecContext context) {
+        return context.with(context.commonRows().with(id, rows));
+    }
+
     /** For EXPLAIN (DISTSQL): who would work on which parts of {@code plan}, one line each. */
     public static Promise<List<String>> flows(PhysicalPlan plan, ExecContext context) {
         return plan.action() instanceof PhysicalPlan.Read read

@@ -8,7 +8,6 @@ import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 
@@ -34,7 +33,7 @@ final class AstBuilder {
     Statement statement(BiplaneSqlParser.StatementContext context) {
         ParserRuleContext kind = (ParserRuleContext) context.getChild(0);
         if (kind instanceof BiplaneSqlParser.SelectContext select) {
-            return exprs.queries().select(select);
+            return changes.select(select);
         }
         if (kind instanceof BiplaneSqlParser.InsertContext insert) {
             return changes.insert(insert);
@@ -45,8 +44,8 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.DeleteContext delete) {
             return changes.delete(delete);
         }
-        if (kind instanceof BiplaneSqlParser.WithChangeContext) {
-            throw Unsupported.WITH_BEFORE_CHANGE.at(Names.position(kind)).toException();
+        if (kind instanceof BiplaneSqlParser.WithChangeContext with) {
+            return changes.withChange(with);
         }
         if (kind instanceof BiplaneSqlParser.CreateTableContext create) {
             return new TableBuilder(exprs).create(create);

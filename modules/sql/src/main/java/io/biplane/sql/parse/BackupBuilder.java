@@ -43,7 +43,13 @@ final class BackupBuilder {
         BackupOptions options = new BackupOptions(
                 context.backupOptions(),
                 "RESTORE" + BackupUnparser.keyword(targets),
-                Stream.concat(renaming.stream(), Stream.of(BackupOptions.DETACHED))
+                Stream.concat(
+                                renaming.stream(),
+                                targets instanceof BackupStatement.VirtualCluster
+                                        ? Stream.of(BackupOptions.DETACHED)
+                                        : Stream.of(
+                                                BackupOptions.DETACHED,
+                                                BackupOptions.SKIP_MISSING_FOREIGN_KEYS))
                         .toList());
         Optional<Name> newName = renaming.flatMap(options::name);
         if (newName.isPresent()
@@ -61,6 +67,7 @@ final class BackupBuilder {
                 Optional.ofNullable(context.asOfClause())
                         .map(clause -> AsOfClauses.time(clause, exprs)),
                 newName,
+                options.isOn(BackupOptions.SKIP_MISSING_FOREIGN_KEYS),
                 options.isOn(BackupOptions.DETACHED));
     }
 

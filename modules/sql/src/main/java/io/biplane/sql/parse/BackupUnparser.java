@@ -36,6 +36,9 @@ final class BackupUnparser {
                     + Unparser.clause(" AS OF SYSTEM TIME ", restore.asOf())
                     + options(
                             renaming.orElse(""),
+                            flag(
+                                    BackupOptions.SKIP_MISSING_FOREIGN_KEYS,
+                                    restore.skipsMissingForeignKeys()),
                             flag(BackupOptions.DETACHED, restore.isDetached()));
         }
         if (statement instanceof BackupStatement.ShowBackups show) {

@@ -1,17 +1,21 @@
 package io.biplane.sql.parse;
 
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Item;
+import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ConflictAction;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
+
+import org.antlr.v4.runtime.ParserRuleContext;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parse trees of INSERT, UPDATE and DELETE to {@link Statement}. */
+/** Parse trees of INSERT, UPDATE and DELETE, and of WITH around them, to {@link Statement}. */
 final class ChangeBuilder {
     private final QueryBuilder queries;
 
@@ -19,36 +23,99 @@ final class ChangeBuilder {
         this.queries = queries;
     }
 
-    Statement.Insert insert(BiplaneSqlParser.InsertContext context) {
-        ConflictAction onConflict =
-                context.UPSERT() != null ? ConflictAction.OVERWRITE : ConflictAction.FAIL;
-        if (context.CONFLICT() != null) {
-            int position = context.CONFLICT().getSymbol().getStartIndex() + 1;
-            if (context.DO() == null || context.NOTHING() == null) {
-                throw Unsupported.ON_CONFLICT_UPDATE.at(position).toException();
-            }
-            if (onConflict == ConflictAction.OVERWRITE) {
-                throw new SqlException(
-                        SqlState.SYNTAX_ERROR, "syntax error at or near \"on\"", position);
-            }
-            onConflict = ConflictAction.DO_NOTHING;
+    /** A query at the top level of a statement, where its WITH may contain changes. */
+    Statement select(BiplaneSqlParser.SelectContext context) {
+        BiplaneSqlParser.WithClauseContext with = context.withClause();
+        return with == null || with.commonTable().stream().allMatch(part -> part.select() != null)
+                ? queries.select(context)
+                : new Statement.WithChanges(
+                        with.RECURSIVE() != null, parts(with), queries.select(context, List.of()));
+    }
+
+    Statement withChange(BiplaneSqlParser.WithChangeContext context) {
+        return new Statement.WithChanges(
+                context.withClause().RECURSIVE() != null,
+                parts(context.withClause()),
+                change(context));
+    }
+
+    private List<Statement.WithPart> parts(BiplaneSqlParser.WithClauseContext with) {
+        return with.commonTable().stream()
+                .map(part -> new Statement.WithPart(
+                        Names.name(part.name()),
+                        part.aliasColumns() == null
+                                ? List.of()
+                                : Names.names(part.aliasColumns().name()),
+                        part.select() == null ? change(part) : queries.select(part.select())))
+                .toList();
+    }
+
+    private Statement.Plannable change(ParserRuleContext parent) {
+        BiplaneSqlParser.InsertContext insert =
+                parent.getRuleContext(BiplaneSqlParser.InsertContext.class, 0);
+        if (insert != null) {
+            return insert(insert);
         }
-        boolean hasColumns = !context.nameList().isEmpty()
-                && (context.CONFLICT() == null
-                        || context.nameList(0).getStart().getStartIndex()
-                                < context.CONFLICT().getSymbol().getStartIndex());
-        int target = hasColumns ? 1 : 0;
+        BiplaneSqlParser.UpdateContext update =
+                parent.getRuleContext(BiplaneSqlParser.UpdateContext.class, 0);
+        return update != null
+                ? update(update)
+                : delete(parent.getRuleContext(BiplaneSqlParser.DeleteContext.class, 0));
+    }
+
+    Statement.Insert insert(BiplaneSqlParser.InsertContext context) {
         return new Statement.Insert(
-                onConflict,
-                context.nameList().size() > target
-                        ? Names.names(context.nameList(target).name())
-                        : List.of(),
                 Names.table(context.tableName()),
-                hasColumns ? Names.names(context.nameList(0).name()) : List.of(),
+                alias(context.name(), null),
+                names(context.nameList()),
+                overriding(context.overriding()),
                 context.select() == null
                         ? Statement.DefaultValues.DEFAULT_VALUES
                         : new Statement.FromSelect(queries.select(context.select())),
+                conflict(context),
                 returning(context.returning()));
+    }
+
+    private static Statement.Overriding overriding(BiplaneSqlParser.OverridingContext context) {
+        if (context == null) {
+            return Statement.Overriding.NOTHING;
+        }
+        boolean isUser = context.name(0).getStart().getType() == BiplaneSqlLexer.USER;
+        if (!isUser) {
+            RangeBuilder.expect("system", context.name(0));
+        }
+        RangeBuilder.expect("value", context.name(1));
+        return isUser ? Statement.Overriding.USER : Statement.Overriding.SYSTEM;
+    }
+
+    private Statement.OnConflict conflict(BiplaneSqlParser.InsertContext insert) {
+        BiplaneSqlParser.OnConflictContext context = insert.onConflict();
+        if (context == null) {
+            return Statement.OnConflict.of(
+                    insert.UPSERT() != null ? ConflictAction.OVERWRITE : ConflictAction.FAIL);
+        }
+        if (insert.UPSERT() != null) {
+            throw SqlParser.syntaxError(context.getStart());
+        }
+        if (context.UPDATE() != null && context.nameList() == null && context.name() == null) {
+            throw SqlError.of(
+                            SqlState.SYNTAX_ERROR,
+                            "ON CONFLICT DO UPDATE requires inference specification or constraint name")
+                    .hint("For example, ON CONFLICT (column_name).")
+                    .at(Names.position(context))
+                    .toException();
+        }
+        return new Statement.OnConflict(
+                context.UPDATE() == null ? ConflictAction.DO_NOTHING : ConflictAction.UPDATE,
+                names(context.nameList()),
+                queries.where(context.predicate),
+                Optional.ofNullable(context.name()).map(Names::name),
+                assignments(context.assignment()),
+                queries.where(context.condition));
+    }
+
+    private static List<Name> names(BiplaneSqlParser.NameListContext context) {
+        return context == null ? List.of() : Names.names(context.name());
     }
 
     private List<Item> returning(BiplaneSqlParser.ReturningContext context) {
@@ -56,23 +123,53 @@ final class ChangeBuilder {
     }
 
     Statement.Update update(BiplaneSqlParser.UpdateContext context) {
-        List<Statement.Assignment> assignments = new ArrayList<>();
-        for (BiplaneSqlParser.AssignmentContext assignment : context.assignment()) {
-            assignments.add(new Statement.Assignment(
-                    Names.name(assignment.name()), queries.value(assignment.valueItem())));
-        }
         return new Statement.Update(
                 Names.table(context.tableName()),
                 alias(context.name(), context.bareAlias()),
-                assignments,
+                assignments(context.assignment()),
+                queries.from(context.tableRef()),
                 queries.where(context.where()),
                 returning(context.returning()));
+    }
+
+    /** {@code (a, b) = (1, 2)} becomes {@code a = 1, b = 2}. */
+    private List<Statement.Assignment> assignments(
+            List<BiplaneSqlParser.AssignmentContext> contexts) {
+        List<Statement.Assignment> assignments = new ArrayList<>();
+        for (BiplaneSqlParser.AssignmentContext context : contexts) {
+            List<Name> columns = context.name() == null
+                    ? names(context.nameList())
+                    : List.of(Names.name(context.name()));
+            if (context.select() != null) {
+                assignments.add(new Statement.Assignment(
+                        columns,
+                        new Expr.Subquery(
+                                queries.select(context.select()),
+                                Names.position(context.select()))));
+                continue;
+            }
+            List<BiplaneSqlParser.ValueItemContext> values = context.name() == null
+                    ? context.valueRow().valueItem()
+                    : List.of(context.valueItem());
+            if (values.size() != columns.size()) {
+                throw new SqlException(
+                        SqlState.SYNTAX_ERROR,
+                        "number of columns does not match number of values",
+                        Names.position(context.valueRow()));
+            }
+            for (int i = 0; i < values.size(); i++) {
+                assignments.add(new Statement.Assignment(
+                        List.of(columns.get(i)), queries.value(values.get(i))));
+            }
+        }
+        return assignments;
     }
 
     Statement.Delete delete(BiplaneSqlParser.DeleteContext context) {
         return new Statement.Delete(
                 Names.table(context.tableName()),
                 alias(context.name(), context.bareAlias()),
+                queries.from(context.tableRef()),
                 queries.where(context.where()),
                 returning(context.returning()));
     }

@@ -38,8 +38,12 @@ final class QueryBuilder {
      * Source: PostgreSQL's {@code insertSelectOptions}.
      */
     Statement.Select select(BiplaneSqlParser.SelectContext context) {
-        List<Query.CommonTable> with =
-                context.withClause() == null ? List.of() : with(context.withClause());
+        return select(
+                context, context.withClause() == null ? List.of() : with(context.withClause()));
+    }
+
+    /** The same with these in place of its WITH. */
+    Statement.Select select(BiplaneSqlParser.SelectContext context, List<Query.CommonTable> with) {
         Ordering ordering = ordering(context.ordering());
         Statement.Select inner = unionArms(context.unionArms());
         if (!with.isEmpty() && !inner.with().isEmpty()) {
@@ -84,7 +88,8 @@ final class QueryBuilder {
         return tables;
     }
 
-    Query.CommonTable commonTable(BiplaneSqlParser.CommonTableContext table, boolean isRecursive) {
+    private Query.CommonTable commonTable(
+            BiplaneSqlParser.CommonTableContext table, boolean isRecursive) {
         if (table.select() == null) {
             throw Unsupported.CHANGE_IN_WITH.at(Names.position(table)).toException();
         }
@@ -176,11 +181,7 @@ final class QueryBuilder {
     }
 
     private Body block(BiplaneSqlParser.QueryPrimaryContext context) {
-        Optional<Source> from = Optional.empty();
-        for (BiplaneSqlParser.TableRefContext table : context.tableRef()) {
-            Source right = source(table);
-            from = Optional.of(from.isEmpty() ? right : join(JoinKind.CROSS, from.get(), right));
-        }
+        Optional<Source> from = from(context.tableRef());
         List<Expr> keys = context.groupBy() == null
                 ? List.of()
                 : exprs.exprs(context.groupBy().expr());
@@ -201,6 +202,16 @@ final class QueryBuilder {
                 where(context.where()),
                 new Query.Grouping(keys, having),
                 Names.position(context));
+    }
+
+    /** A list of tables as their cross join; empty for none. */
+    Optional<Source> from(List<BiplaneSqlParser.TableRefContext> tables) {
+        Optional<Source> from = Optional.empty();
+        for (BiplaneSqlParser.TableRefContext table : tables) {
+            Source right = source(table);
+            from = Optional.of(from.isEmpty() ? right : join(JoinKind.CROSS, from.get(), right));
+        }
+        return from;
     }
 
     List<Item> items(List<BiplaneSqlParser.SelectItemContext> contexts) {

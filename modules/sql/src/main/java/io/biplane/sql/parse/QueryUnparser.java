@@ -90,7 +90,7 @@ final class QueryUnparser {
                 + value.alias().map(alias -> " AS " + Unparser.name(alias)).orElse("");
     }
 
-    private static String source(Source source) {
+    static String source(Source source) {
         if (source instanceof Query.Table table) {
             return Unparser.table(table.name()) + alias(table.alias());
         }

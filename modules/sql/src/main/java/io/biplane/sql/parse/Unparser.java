@@ -8,7 +8,6 @@ import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
-import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.RangeStatement;
@@ -51,18 +50,16 @@ public final class Unparser {
             return QueryUnparser.unparse(select);
         }
         if (statement instanceof Statement.Insert insert) {
-            return insert(insert);
+            return ChangeUnparser.insert(insert);
         }
         if (statement instanceof Statement.Update update) {
-            return "UPDATE " + table(update.table()) + alias(update.alias()) + " SET "
-                    + list(update.assignments(), Unparser::assignment)
-                    + clause(" WHERE ", update.where())
-                    + returning(update.returning());
+            return ChangeUnparser.update(update);
         }
         if (statement instanceof Statement.Delete delete) {
-            return "DELETE FROM " + table(delete.table()) + alias(delete.alias())
-                    + clause(" WHERE ", delete.where())
-                    + returning(delete.returning());
+            return ChangeUnparser.delete(delete);
+        }
+        if (statement instanceof Statement.WithChanges with) {
+            return ChangeUnparser.with(with);
         }
         if (statement instanceof Statement.Schema schema) {
             return schema(schema);
@@ -97,37 +94,6 @@ public final class Unparser {
     /** Text of an expression; see {@link ExprUnparser}. */
     public static String unparse(Expr expr) {
         return ExprUnparser.unparse(expr);
-    }
-
-    private static String insert(Statement.Insert insert) {
-        StringBuilder text = new StringBuilder();
-        boolean isUpsert = insert.onConflict() == Statement.ConflictAction.OVERWRITE;
-        text.append(isUpsert ? "UPSERT INTO " : "INSERT INTO ").append(table(insert.table()));
-        if (!insert.columns().isEmpty()) {
-            text.append(" ").append(names(insert.columns()));
-        }
-        if (insert.source() instanceof Statement.FromSelect from) {
-            text.append(" ").append(QueryUnparser.unparse(from.select()));
-        } else {
-            text.append(" DEFAULT VALUES");
-        }
-        if (insert.onConflict() == Statement.ConflictAction.DO_NOTHING) {
-            text.append(" ON CONFLICT ")
-                    .append(
-                            insert.conflictTarget().isEmpty()
-                                    ? ""
-                                    : names(insert.conflictTarget()) + " ")
-                    .append("DO NOTHING");
-        }
-        return text.append(returning(insert.returning())).toString();
-    }
-
-    private static String assignment(Statement.Assignment assignment) {
-        return name(assignment.column().text()) + " = " + ExprUnparser.unparse(assignment.value());
-    }
-
-    private static String returning(List<Item> items) {
-        return items.isEmpty() ? "" : " RETURNING " + list(items, QueryUnparser::item);
     }
 
     private static String schema(Statement.Schema schema) {
@@ -284,10 +250,6 @@ public final class Unparser {
 
     static String names(List<Name> names) {
         return "(" + list(names, name -> name(name.text())) + ")";
-    }
-
-    private static String alias(Optional<String> alias) {
-        return alias.map(name -> " AS " + name(name)).orElse("");
     }
 
     static String clause(String keyword, Optional<Expr> expr) {

@@ -1,6 +1,7 @@
 package io.biplane.sql.plan;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.relation.Rel.SortKey;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
@@ -58,7 +59,7 @@ public final class Explain {
         if (plan.action() instanceof PhysicalPlan.Read read) {
             explain.add(0, "distribution: " + (isDistributed(plan, read, mode) ? "full" : "local"));
         }
-        explain.action(plan.action());
+        explain.action(plan.action(), 0);
         return explain.lines;
     }
 
@@ -67,38 +68,72 @@ public final class Explain {
         return read.distribution().applies(mode) && !plan.isOfSession();
     }
 
-    private void action(PhysicalPlan.Action action) {
+    private void action(PhysicalPlan.Action action, int depth) {
         if (action instanceof PhysicalPlan.Read read) {
             if (read.point().isPresent() && notes.isEmpty()) {
                 PhysicalPlan.PointGet point = read.point().get();
-                add(0, "point get");
-                add(1, "columns: " + list(point.columns()));
-                scanAttributes(point.scan(), 1);
+                add(depth, "point get");
+                add(depth + 1, "columns: " + list(point.columns()));
+                scanAttributes(point.scan(), depth + 1);
             } else {
-                node(read.root(), 0);
+                node(read.root(), depth);
             }
-        } else if (action instanceof PhysicalPlan.Insert insert) {
+        } else if (action instanceof PhysicalPlan.With with) {
+            for (PhysicalPlan.Step step : with.steps()) {
+                add(depth, "with " + step.id());
+                action(step.action(), depth + 1);
+            }
+            action(with.body(), depth);
+        } else {
+            change((PhysicalPlan.Change) action, depth);
+        }
+    }
+
+    private void change(PhysicalPlan.Change change, int depth) {
+        TableDescriptor table = change.table().descriptor();
+        Optional<PhysicalPlan.ConflictUpdate> conflict = Optional.empty();
+        if (change instanceof PhysicalPlan.Insert insert) {
             String kind = switch (insert.onConflict()) {
                 case FAIL -> "insert";
                 case DO_NOTHING -> "insert, skip existing";
                 case OVERWRITE -> insert.isWhole() ? "upsert, blind" : "upsert, read first";
+                case UPDATE -> "insert, update existing";
             };
-            add(0, kind);
-            add(1, "into: " + insert.table().descriptor().name());
-            node(insert.source(), 1);
-        } else if (action instanceof PhysicalPlan.Update update) {
-            add(0, "update");
-            add(1, "table: " + update.table().descriptor().name());
-            for (PhysicalPlan.Set set : update.sets()) {
-                String column =
-                        update.table().descriptor().column(set.ordinal()).name();
-                add(1, "set: " + column + " = " + Scalars.text(set.value()));
-            }
-            node(update.source(), 1);
-        } else if (action instanceof PhysicalPlan.Delete delete) {
-            add(0, "delete");
-            add(1, "from: " + delete.table().descriptor().name());
-            node(delete.source(), 1);
+            add(depth, kind);
+            add(depth + 1, "into: " + table.name());
+            conflict = insert.update();
+        } else if (change instanceof PhysicalPlan.Update update) {
+            add(depth, "update");
+            add(depth + 1, "table: " + table.name());
+            sets(table, update.sets(), depth + 1);
+        } else {
+            add(depth, "delete");
+            add(depth + 1, "from: " + table.name());
+        }
+        conflict.ifPresent(update -> sets(table, update.sets(), depth + 1));
+        change.rules().checks().forEach(check -> add(depth + 1, "check: " + check.name()));
+        change.rules()
+                .foreignKeys()
+                .forEach(key -> add(
+                        depth + 1,
+                        "foreign key: "
+                                + change.rules()
+                                        .target(key.childId())
+                                        .table()
+                                        .descriptor()
+                                        .constraints()
+                                        .foreignKeys()
+                                        .get(key.number())
+                                        .name()));
+        node(change.source(), depth + 1);
+    }
+
+    private void sets(TableDescriptor table, List<PhysicalPlan.Set> sets, int depth) {
+        for (PhysicalPlan.Set set : sets) {
+            add(
+                    depth,
+                    "set: " + table.column(set.ordinal()).name() + " = "
+                            + Scalars.text(set.value()));
         }
     }
 

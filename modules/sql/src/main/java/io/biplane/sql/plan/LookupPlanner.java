@@ -59,6 +59,7 @@ final class LookupPlanner {
         }
         return node instanceof PlanNode.Take
                 || node instanceof PlanNode.Values
+                || node instanceof PlanNode.WithScan
                 || node instanceof PlanNode.WorkScan;
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.sql.plan;
 
 import io.biplane.sql.ast.Statement.ConflictAction;
+import io.biplane.sql.bind.BoundConstraints;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -9,6 +10,7 @@ import io.biplane.sql.types.SqlType;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A statement ready to run.
@@ -28,15 +30,46 @@ public record PhysicalPlan(
 
     /** What writes. */
     public sealed interface Change extends Action {
-        /** What is written to. */
-        StoredTable table();
+        Target target();
 
-        /** Its partial indexes. */
-        List<Partial> partial();
+        /** What is written to. */
+        default StoredTable table() {
+            return target().table();
+        }
 
         /** The rows to write, or to write anew. */
         PlanNode source();
+
+        List<Scalar> returning();
+
+        Rules rules();
     }
+
+    /** A table that is written to, and its partial indexes. */
+    public record Target(StoredTable table, List<Partial> partial) {}
+
+    /** What a change enforces; see {@link BoundConstraints}. */
+    public record Rules(
+            List<BoundConstraints.Check> checks,
+            List<BoundConstraints.ForeignKey> foreignKeys,
+            List<Target> targets) {
+        /** A table of one of the foreign keys. */
+        public Target target(long tableId) {
+            return targets.stream()
+                    .filter(target -> target.table().descriptor().id() == tableId)
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    /**
+     * A WITH that precedes or contains a change. Its changes run in order, each once; a query runs
+     * when it is first read.
+     */
+    public record With(List<Step> steps, Action body) implements Action {}
+
+    /** The rows that {@code action} returns are the common table {@code id}. */
+    public record Step(int id, Action action) {}
 
     /**
      * {@code point} is present if one row is got by its key and nothing but a projection follows.
@@ -70,38 +103,36 @@ public record PhysicalPlan(
     public record Partial(int index, Scalar predicate) {}
 
     /**
-     * @param conflictTarget positions, ascending, of the unique columns whose conflicts skip a row;
-     *     none for all that are unique
+     * @param arbiters see {@link io.biplane.sql.bind.BoundStatement.Insert}
      * @param given positions of the columns that values are given for
      */
     public record Insert(
-            StoredTable table,
-            List<Partial> partial,
+            Target target,
             PlanNode source,
             ConflictAction onConflict,
-            List<Integer> conflictTarget,
+            List<Integer> arbiters,
             List<Integer> given,
-            List<Scalar> returning)
+            Optional<ConflictUpdate> update,
+            List<Scalar> returning,
+            Rules rules)
             implements Change {
         /** Whether all columns are given, so that an UPSERT need not read. */
         public boolean isWhole() {
-            return given.size() == table.descriptor().columns().size();
+            return given.size() == table().descriptor().columns().size();
         }
     }
 
+    /** See {@link io.biplane.sql.bind.BoundStatement.ConflictUpdate}. */
+    public record ConflictUpdate(int id, PlanNode source, List<Set> sets) {}
+
     public record Update(
-            StoredTable table,
-            List<Partial> partial,
-            PlanNode source,
-            List<Set> sets,
-            List<Scalar> returning)
+            Target target, PlanNode source, List<Set> sets, List<Scalar> returning, Rules rules)
             implements Change {}
 
-    /** A new value over the old row. */
+    /** A new value over a row of the source. */
     public record Set(int ordinal, Scalar value) {}
 
-    public record Delete(
-            StoredTable table, List<Partial> partial, PlanNode source, List<Scalar> returning)
+    public record Delete(Target target, PlanNode source, List<Scalar> returning, Rules rules)
             implements Change {}
 
     /** Whether it asks something of its session, which other instances cannot answer. */
@@ -116,8 +147,18 @@ public record PhysicalPlan(
 
     /** What its locking clauses lock. */
     public List<PlanNode.Locked> locked() {
-        return PlanNodes.locked(
-                action instanceof Read read ? read.root() : ((Change) action).source());
+        return roots(action).flatMap(root -> PlanNodes.locked(root).stream()).toList();
+    }
+
+    private static Stream<PlanNode> roots(Action action) {
+        if (action instanceof With with) {
+            return Stream.concat(with.steps().stream().map(Step::action), Stream.of(with.body()))
+                    .flatMap(PhysicalPlan::roots);
+        }
+        if (action instanceof Insert insert && insert.update().isPresent()) {
+            return Stream.of(insert.source(), insert.update().get().source());
+        }
+        return Stream.of(action instanceof Read read ? read.root() : ((Change) action).source());
     }
 
     /** Whether running it writes. */

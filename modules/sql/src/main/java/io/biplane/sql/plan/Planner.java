@@ -57,7 +57,7 @@ public final class Planner {
                 action,
                 bound.statement().outputs(),
                 bound.parameterTypes(),
-                bound.tables(),
+                ChangePlanner.tables(bound.statement(), bound.tables()),
                 planner.nodeCount);
     }
 
@@ -65,35 +65,15 @@ public final class Planner {
         if (statement instanceof BoundStatement.Select select) {
             return PhysicalPlan.Read.of(plan(rewriter.rewrite(select.rel())));
         }
-        if (statement instanceof BoundStatement.Insert insert) {
-            return new PhysicalPlan.Insert(
-                    stored(insert.table()),
-                    PartialIndexes.of(insert.table()),
-                    plan(rewriter.rewrite(insert.source())),
-                    insert.onConflict(),
-                    insert.conflictTarget(),
-                    insert.given(),
-                    counted(insert.returning().columns()));
+        if (statement instanceof BoundStatement.With with) {
+            return new PhysicalPlan.With(
+                    with.steps().stream()
+                            .map(step -> new PhysicalPlan.Step(step.id(), action(step.statement())))
+                            .toList(),
+                    action(with.body()));
         }
-        if (statement instanceof BoundStatement.Update written) {
-            BoundStatement.Update update = rewriter.rewrite(written);
-            List<PhysicalPlan.Set> sets = new ArrayList<>();
-            for (BoundStatement.Set set : update.sets()) {
-                sets.add(new PhysicalPlan.Set(set.ordinal(), counted(set.value())));
-            }
-            return new PhysicalPlan.Update(
-                    stored(update.table()),
-                    PartialIndexes.of(update.table()),
-                    plan(update.source()),
-                    sets,
-                    counted(update.returning().columns()));
-        }
-        BoundStatement.Delete delete = (BoundStatement.Delete) statement;
-        return new PhysicalPlan.Delete(
-                stored(delete.table()),
-                PartialIndexes.of(delete.table()),
-                plan(rewriter.rewrite(delete.source())),
-                counted(delete.returning().columns()));
+        return new ChangePlanner(tenantPrefix, rewriter, this::plan, this::counted)
+                .plan((BoundStatement.Change) statement);
     }
 
     private StoredTable stored(TableDescriptor table) {

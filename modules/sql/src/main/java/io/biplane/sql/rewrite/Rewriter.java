@@ -56,8 +56,8 @@ public final class Rewriter {
     /**
      * An UPDATE's new values without subqueries: their results are further columns of the source.
      */
-    public BoundStatement.Update rewrite(BoundStatement.Update update) {
-        int width = update.table().columns().size();
+    public BoundStatement.Assigned rewrite(BoundStatement.Assigned update) {
+        int width = Rels.types(update.source()).size();
         Hoisting hoisting = new Hoisting(this);
         hoisting.begin(rewrite(update.source()), width);
         List<BoundStatement.Set> sets = new ArrayList<>();
@@ -65,7 +65,6 @@ public final class Rewriter {
             Scalar value = hoisting.take(set.value());
             sets.add(new BoundStatement.Set(set.ordinal(), value));
         }
-        return new BoundStatement.Update(
-                update.table(), hoisting.input(), sets, update.returning());
+        return new BoundStatement.Assigned(hoisting.input(), sets);
     }
 }

@@ -115,7 +115,7 @@ final class QueryRunner {
             List<?> parameters,
             WorkCounters work,
             Optional<PlanStatistics> statistics) {
-        checkSafe(request.statement());
+        request.statement().statements().forEach(this::checkSafe);
         Optional<Timestamp> asOf = past.ownTime(request.statement());
         if (asOf.isPresent()) {
             return past.begin(asOf.get(), work)
@@ -379,7 +379,7 @@ final class QueryRunner {
             PhysicalPlan.Action action, ExecContext context) {
         return action instanceof PhysicalPlan.Read read
                 ? PlanExecutor.execute(read, context)
-                : ChangeExecutor.execute((PhysicalPlan.Change) action, context);
+                : ChangeExecutor.execute(action, context);
     }
 
     private SqlError commitError(PhysicalPlan plan, CommitResult result) {
@@ -428,6 +428,9 @@ final class QueryRunner {
     }
 
     private static String verb(Statement statement) {
+        if (statement instanceof Statement.WithChanges with) {
+            return verb(with.body());
+        }
         if (statement instanceof Statement.Insert) {
             return "INSERT";
         }

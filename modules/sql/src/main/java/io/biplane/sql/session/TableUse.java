@@ -8,6 +8,7 @@ import static io.biplane.sql.privilege.ObjectPrivilege.UPDATE;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
+import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.privilege.ObjectPrivilege;
@@ -24,20 +25,29 @@ import java.util.List;
 @NullMarked
 record TableUse(TableDescriptor table, ObjectPrivilege privilege) {
     /**
-     * All that a bound statement needs. The binder lists the table that a statement is about first.
-     * Source: CockroachDB's pages on INSERT, UPSERT, UPDATE, DELETE and SPLIT AT.
+     * All that a bound statement needs. A table that it names and does not change needs SELECT; one
+     * that only a foreign key leads to needs nothing. Source: CockroachDB's pages on INSERT,
+     * UPSERT, UPDATE, DELETE and SPLIT AT.
      */
     static List<TableUse> of(Statement.Plannable statement, Binder.Result bound) {
+        List<TableDescriptor> read = new ArrayList<>(bound.tables());
+        List<TableDescriptor> targets = statement instanceof Statement.SplitPoints
+                ? bound.tables().subList(0, 1)
+                : bound.statement().changes().stream()
+                        .map(BoundStatement.Change::table)
+                        .toList();
+        List<Statement.Plannable> changes = statement.statements().stream()
+                .filter(part -> !(part instanceof Statement.Select))
+                .toList();
         List<TableUse> uses = new ArrayList<>();
-        List<ObjectPrivilege> onFirst = onFirstTable(statement);
-        for (int i = 0; i < bound.tables().size(); i++) {
-            TableDescriptor table = bound.tables().get(i);
-            if (!table.isSystem()) {
-                (i == 0 ? onFirst : List.of(SELECT))
-                        .forEach(privilege -> uses.add(new TableUse(table, privilege)));
-            }
+        for (int i = 0; i < changes.size(); i++) {
+            TableDescriptor target = targets.get(i);
+            read.remove(target);
+            onTarget(changes.get(i))
+                    .forEach(privilege -> uses.add(new TableUse(target, privilege)));
         }
-        return List.copyOf(uses);
+        read.forEach(table -> uses.add(new TableUse(table, SELECT)));
+        return uses.stream().filter(use -> !use.table().isSystem()).toList();
     }
 
     /** Any locking clause needs UPDATE, because it can block writers. */
@@ -45,16 +55,13 @@ record TableUse(TableDescriptor table, ObjectPrivilege privilege) {
         return new TableUse(locked.table().descriptor(), UPDATE);
     }
 
-    private static List<ObjectPrivilege> onFirstTable(Statement.Plannable statement) {
-        if (statement instanceof Statement.Select) {
-            return List.of(SELECT);
-        }
+    private static List<ObjectPrivilege> onTarget(Statement.Plannable statement) {
         if (statement instanceof Statement.Insert insert) {
-            return switch (insert.onConflict()) {
+            return switch (insert.conflict().action()) {
                 case FAIL ->
                     insert.returning().isEmpty() ? List.of(INSERT) : List.of(INSERT, SELECT);
                 case DO_NOTHING -> List.of(INSERT, SELECT);
-                case OVERWRITE -> List.of(INSERT, SELECT, UPDATE);
+                case OVERWRITE, UPDATE -> List.of(INSERT, SELECT, UPDATE);
             };
         }
         if (statement instanceof Statement.Update) {

@@ -28,9 +28,11 @@ import io.biplane.sqlserver.transaction.DescriptorLeases.Lease;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -54,6 +56,9 @@ final class OptimisticTransaction implements KvTransaction {
      * reads. The commit verifies them, which keeps keys unique under READ COMMITTED.
      */
     private final TreeMap<Key, Timestamp> readBeforeWrite = new TreeMap<>();
+
+    /** The reads that the commit verifies at any isolation level, oldest first. */
+    private final List<KvRequest.Refresh> heldReads = new ArrayList<>();
 
     private Snapshot snapshot = Snapshot.NOT_CHOSEN;
 
@@ -188,18 +193,50 @@ final class OptimisticTransaction implements KvTransaction {
             Span span, int maxRows, boolean reverse, Optional<RowLock> lock) {
         checkOpen();
         KvRequest request = new KvRequest.Scan(span, maxRows, reverse);
-        return read(List.of(request), lock).map(responses -> {
-            KvResponse.Rows rows = (KvResponse.Rows) responses.get(0);
-            Span covered = WriteBuffer.covered(span, rows.resume(), reverse);
-            if (!skipsLocked(lock)) {
-                readSpans.add(covered);
+        return read(List.of(request), lock)
+                .map(responses ->
+                        page(span, maxRows, reverse, lock, (KvResponse.Rows) responses.get(0)));
+    }
+
+    @Override
+    public Promise<List<ScanPage>> scan(List<Span> spans, int maxRows) {
+        checkOpen();
+        List<KvRequest> requests = spans.stream()
+                .<KvRequest>map(span -> new KvRequest.Scan(span, maxRows, false))
+                .toList();
+        return read(requests, Optional.empty()).map(responses -> {
+            List<ScanPage> pages = new ArrayList<>(spans.size());
+            for (int i = 0; i < spans.size(); i++) {
+                pages.add(page(spans.get(i), maxRows, false, Optional.empty(), (KvResponse.Rows)
+                        responses.get(i)));
             }
-            lock.ifPresent(how ->
-                    noteLocked(rows.rows().stream().map(KvResponse.Row::key).toList(), how));
-            WriteBuffer.Page page =
-                    new WriteBuffer.Page(span, covered, rows.rows(), maxRows, reverse);
-            return writes.isEmpty() ? WriteBuffer.page(page) : writes.overlay(page);
+            return pages;
         });
+    }
+
+    private ScanPage page(
+            Span span, int maxRows, boolean reverse, Optional<RowLock> lock, KvResponse.Rows rows) {
+        Span covered = WriteBuffer.covered(span, rows.resume(), reverse);
+        if (!skipsLocked(lock)) {
+            readSpans.add(covered);
+        }
+        lock.ifPresent(
+                how -> noteLocked(rows.rows().stream().map(KvResponse.Row::key).toList(), how));
+        WriteBuffer.Page page = new WriteBuffer.Page(span, covered, rows.rows(), maxRows, reverse);
+        return writes.isEmpty() ? WriteBuffer.page(page) : writes.overlay(page);
+    }
+
+    @Override
+    public Promise<Boolean> holdReads(List<Span> spans) {
+        checkOpen();
+        List<KvRequest.Refresh> held = spans.stream()
+                .map(span -> new KvRequest.Refresh(span, snapshot.readAt()))
+                .toList();
+        heldReads.addAll(held);
+        return unlessAbandoned(
+                        locks.send(port.batch(List.copyOf(held), Timestamp.ZERO, Timestamp.ZERO)))
+                .map(this::responses)
+                .map(unchanged -> true);
     }
 
     /**
@@ -388,12 +425,14 @@ final class OptimisticTransaction implements KvTransaction {
         private final TreeMap<Key, Long> guardsThen = new TreeMap<>(guards);
         private final TreeMap<Key, Long> readByThen = new TreeMap<>(readBy);
         private final int readCount = readSpans.size();
+        private final int heldCount = heldReads.size();
         private final boolean wasFixed = isFixed;
 
         @Override
         public void rollBack() {
             checkOpen();
             abandonReads();
+            heldReads.subList(heldCount, heldReads.size()).clear();
             for (Key key : writes.rollBackTo(mark)) {
                 // If it is a descriptor, the version that later statements have used is gone.
                 guards.compute(key, (same, version) -> guardsThen.get(key));
@@ -629,6 +668,11 @@ final class OptimisticTransaction implements KvTransaction {
         }
         List<KvRequest> requests = refreshes();
         readBeforeWrite.forEach((key, at) -> requests.add(new KvRequest.Refresh(Span.of(key), at)));
+        if (!heldReads.isEmpty()) {
+            Set<KvRequest> missing = new LinkedHashSet<>(heldReads);
+            requests.forEach(missing::remove);
+            requests.addAll(missing);
+        }
         requests.addAll(locks.refreshes(requests));
         requests.addAll(writes.requests());
         TxnId batch = port.setup().ids().nextTxn();

@@ -1,0 +1,133 @@
+package io.biplane.sql.change;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.sql.change.ForeignKeyLink.Removal;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.operator.ExecContext;
+import io.biplane.sql.plan.PhysicalPlan;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Enforces the foreign keys that one change can violate, after the statement has buffered its own
+ * writes: first the cascades, level by level, then the checks.
+ *
+ * <p>Two rules keep a key true among concurrent transactions, at any isolation level. A writer of a
+ * child row takes a shared lock on its parent, and the commit verifies that locked rows are
+ * unchanged. A remover of a parent row has the commit verify the spans where it looked for
+ * children. Whichever commits second fails, even if a lock was lost; the locks turn most failures
+ * into waits.
+ */
+@NullMarked
+final class ForeignKeyRun {
+    /**
+     * Our choice. Deletions end by themselves, but updates can go round a cycle of keys for ever.
+     */
+    private static final int UPDATE_ROUNDS_MAX = 10_000;
+
+    private record Cascade(ForeignKeyLink link, TreeMap<Key, Removal> removals) {}
+
+    private final PhysicalPlan.Change change;
+    private final ExecContext context;
+    private final List<ForeignKeyLink> links = new ArrayList<>();
+    private boolean hasCascaded;
+    private int updateRounds;
+
+    ForeignKeyRun(PhysicalPlan.Change change, ExecContext context) {
+        this.change = change;
+        this.context = context;
+        change.rules()
+                .foreignKeys()
+                .forEach(key -> links.add(new ForeignKeyLink(key, change.rules(), context)));
+    }
+
+    /** A row was {@code old} and is {@code row} now; absent where there is none. */
+    void changed(long tableId, Optional<Object[]> old, Optional<Object[]> row) {
+        for (ForeignKeyLink link : links) {
+            link.changed(tableId, old, row);
+        }
+    }
+
+    /** Ends a statement, which has one run for each of its changes. */
+    static Promise<Boolean> finish(List<ForeignKeyRun> runs) {
+        Promise<Boolean> done = Promise.ready(true);
+        for (ForeignKeyRun run : runs) {
+            done = done.flatMap(before -> run.cascade(new ArrayDeque<>()));
+        }
+        for (ForeignKeyRun run : runs) {
+            done = done.flatMap(
+                    before -> run.check(runs.stream().anyMatch(any -> any.hasCascaded)));
+        }
+        return done;
+    }
+
+    /** Cascades run in the order of the writes that caused them, since a key may change twice. */
+    private Promise<Boolean> cascade(ArrayDeque<Cascade> queue) {
+        for (ForeignKeyLink link : links) {
+            TreeMap<Key, Removal> removals = link.takePending();
+            if (!removals.isEmpty()) {
+                queue.add(new Cascade(link, removals));
+            }
+        }
+        if (queue.isEmpty()) {
+            return Promise.ready(true);
+        }
+        Cascade next = queue.remove();
+        hasCascaded = true;
+        if (next.removals().values().stream().anyMatch(removal -> removal.row().isPresent())
+                && ++updateRounds > UPDATE_ROUNDS_MAX) {
+            return Promise.failed(SqlError.of(
+                            SqlState.STATEMENT_TOO_COMPLEX,
+                            "updates cascade more than " + UPDATE_ROUNDS_MAX
+                                    + " times, last through foreign key constraint \""
+                                    + next.link().reference().key().name() + "\"")
+                    .hint("Change the keys to values that no row has, one step at a time."));
+        }
+        TableWriter writer = new TableWriter(
+                next.link().child(), change.rules().checks(), this, context.transaction(), context);
+        return shownFor(
+                        next.link().reference().child().id(),
+                        next.link().cascade(next.removals(), writer))
+                .flatMap(done -> cascade(queue));
+    }
+
+    private Promise<Boolean> check(boolean hasAnyCascaded) {
+        Promise<Boolean> done = Promise.ready(true);
+        for (ForeignKeyLink link : links) {
+            done = done.flatMap(
+                    before -> shownFor(link.reference().parent().id(), link.checkRemoved()));
+        }
+        for (ForeignKeyLink link : links) {
+            done = done.flatMap(before ->
+                    shownFor(link.reference().child().id(), link.checkRequired(hasAnyCascaded)));
+        }
+        return done.flatMap(checked -> {
+            List<Span> searched = links.stream()
+                    .flatMap(link -> link.searched().stream())
+                    .distinct()
+                    .toList();
+            return searched.isEmpty()
+                    ? Promise.ready(true)
+                    : context.transaction().holdReads(searched);
+        });
+    }
+
+    /**
+     * An error's detail has a row's values, and the user may have no right to read another table.
+     */
+    private Promise<Boolean> shownFor(long tableId, Promise<Boolean> step) {
+        return tableId == change.table().descriptor().id()
+                ? step
+                : step.recover(error -> Promise.failed(
+                        error.subject().equals(SqlError.Subject.NONE) ? error : error.detail("")));
+    }
+}

@@ -1,0 +1,295 @@
+package io.biplane.sql.change;
+
+import io.biplane.base.key.Key;
+import io.biplane.sql.ast.Statement.ConflictAction;
+import io.biplane.sql.bind.BoundStatement;
+import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.RowLock;
+import io.biplane.sql.operator.ExecContext;
+import io.biplane.sql.operator.PlanExecutor;
+import io.biplane.sql.operator.RowBatch;
+import io.biplane.sql.plan.PhysicalPlan;
+import io.biplane.sql.scalar.EvalContext;
+import io.biplane.sql.types.Null;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** INSERT and UPSERT: reads all proposed rows, settles their conflicts, and writes them. */
+@NullMarked
+final class InsertRun {
+    private final PhysicalPlan.Insert insert;
+    private final StoredTable table;
+    private final ChangeRun run;
+
+    InsertRun(PhysicalPlan.Insert insert, ChangeRun run) {
+        this.insert = insert;
+        this.table = insert.table();
+        this.run = run;
+    }
+
+    Promise<Boolean> execute() {
+        return PlanExecutor.open(insert.source(), run.context())
+                .drain(run.context().heldRows())
+                .flatMap(this::execute);
+    }
+
+    private Promise<Boolean> execute(List<Object[]> rows) {
+        ConflictAction action = insert.onConflict();
+        // UPSERT may replace some of a row's values by stored ones before it is checked.
+        rows.forEach(
+                action == ConflictAction.OVERWRITE
+                        ? run.writer()::checkNotNull
+                        : run.writer()::check);
+        if (insert.update().isPresent()) {
+            return insertOrUpdate(rows, insert.update().get());
+        }
+        return action == ConflictAction.DO_NOTHING
+                        && table.descriptor().indexes().stream().anyMatch(IndexDescriptor::isUnique)
+                ? insertFree(rows)
+                : insert(rows, action);
+    }
+
+    private StoredIndex index(int arbiter) {
+        return arbiter == BoundStatement.Insert.PRIMARY_KEY
+                ? table.primary()
+                : table.secondary().get(arbiter);
+    }
+
+    /** The entry by which a row would conflict with another; empty if it cannot. */
+    private Optional<Key> conflictKey(int arbiter, Object[] row) {
+        StoredIndex index = index(arbiter);
+        for (int i = 0; i < index.keyLength(); i++) {
+            if (row[index.keyOrdinal(i)] == Null.NULL) {
+                return Optional.empty();
+            }
+        }
+        EvalContext eval = run.context().eval();
+        for (PhysicalPlan.Partial partial : insert.target().partial()) {
+            if (partial.index() == arbiter
+                    && !eval.evaluator(partial.predicate()).isTrue(row, eval)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(index.key(row));
+    }
+
+    /** Leaves out, in their order, the rows whose unique values are taken; the others must fit. */
+    private Promise<Boolean> insertFree(List<Object[]> rows) {
+        List<List<Key>> wanted = rows.stream()
+                .map(row -> insert.arbiters().stream()
+                        .flatMap(arbiter -> conflictKey(arbiter, row).stream())
+                        .toList())
+                .toList();
+        List<Key> keys = wanted.stream().flatMap(List::stream).distinct().toList();
+        if (keys.isEmpty()) {
+            return insert(rows, ConflictAction.FAIL);
+        }
+        return run.writes().get(keys).flatMap(existing -> {
+            TreeSet<Key> taken = new TreeSet<>();
+            for (int i = 0; i < keys.size(); i++) {
+                if (existing.get(i).isPresent()) {
+                    taken.add(keys.get(i));
+                }
+            }
+            List<Object[]> free = new ArrayList<>();
+            for (int i = 0; i < rows.size(); i++) {
+                if (wanted.get(i).stream().noneMatch(taken::contains)) {
+                    taken.addAll(wanted.get(i));
+                    free.add(rows.get(i));
+                }
+            }
+            return insert(free, ConflictAction.FAIL);
+        });
+    }
+
+    /** @param action for a conflict on the primary key */
+    private Promise<Boolean> insert(List<Object[]> proposed, ConflictAction action) {
+        TreeSet<Key> seen = new TreeSet<>();
+        List<Key> keys = new ArrayList<>(proposed.size());
+        List<Object[]> rows = new ArrayList<>(proposed.size());
+        for (Object[] row : proposed) {
+            Key key = table.key(row);
+            if (seen.add(key)) {
+                keys.add(key);
+                rows.add(row);
+            } else if (action == ConflictAction.FAIL) {
+                throw ChangeExecutor.duplicate(table.primary(), row).toException();
+            } else if (action == ConflictAction.OVERWRITE) {
+                throw overwrittenTwice();
+            }
+        }
+        if (isBlind(action) || keys.isEmpty()) {
+            for (int i = 0; i < keys.size(); i++) {
+                writeBlind(keys.get(i), rows.get(i), action);
+            }
+            return Promise.ready(true);
+        }
+        Promise<List<Optional<byte[]>>> read = action == ConflictAction.OVERWRITE
+                ? run.writes().get(keys, RowLock.FOR_UPDATE)
+                : run.writes().get(keys);
+        return read.map(existing -> {
+            for (int i = 0; i < keys.size(); i++) {
+                write(keys.get(i), rows.get(i), existing.get(i), action);
+            }
+            return true;
+        });
+    }
+
+    private boolean isBlind(ConflictAction action) {
+        return table.secondary().isEmpty()
+                && insert.rules().foreignKeys().isEmpty()
+                && run.isAlone()
+                && (action == ConflictAction.OVERWRITE
+                        ? insert.isWhole()
+                        : action == ConflictAction.FAIL && run.context().isImplicit());
+    }
+
+    /** An autocommitted INSERT lets the commit find out whether the key exists. */
+    private void writeBlind(Key key, Object[] row, ConflictAction action) {
+        if (action == ConflictAction.FAIL) {
+            run.writes().insert(key, table.value(row));
+        } else {
+            run.writer().check(row);
+            run.writes().put(key, table.value(row));
+        }
+        run.changed().add(row);
+    }
+
+    private void write(Key key, Object[] proposed, Optional<byte[]> stored, ConflictAction action) {
+        Optional<Object[]> old = stored.map(value -> table.row(key, value));
+        Object[] row = proposed;
+        if (old.isPresent()) {
+            if (action == ConflictAction.FAIL) {
+                throw ChangeExecutor.duplicate(table.primary(), row).toException();
+            }
+            if (action == ConflictAction.DO_NOTHING) {
+                return;
+            }
+            if (run.isTaken(key)) {
+                throw overwrittenTwice();
+            }
+            // UPSERT leaves the columns it does not name as they are.
+            row = old.get().clone();
+            for (int ordinal : insert.given()) {
+                row[ordinal] = proposed[ordinal];
+            }
+        }
+        if (action == ConflictAction.OVERWRITE) {
+            run.writer().check(row);
+        }
+        run.writer().put(key, old, row);
+        run.changed().add(row);
+    }
+
+    /**
+     * ON CONFLICT DO UPDATE. All arbiters have the same columns, so the first one finds a conflict.
+     */
+    private Promise<Boolean> insertOrUpdate(
+            List<Object[]> rows, PhysicalPlan.ConflictUpdate update) {
+        int arbiter = insert.arbiters().get(0);
+        List<Optional<Key>> keys =
+                rows.stream().map(row -> conflictKey(arbiter, row)).toList();
+        TreeMap<Key, Integer> last = new TreeMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            if (keys.get(i).isPresent()) {
+                last.put(keys.get(i).get(), i);
+            }
+        }
+        return new LockedRows(table, index(arbiter), RowLock.FOR_UPDATE, run.writes())
+                .get(List.copyOf(last.keySet()))
+                .flatMap(existing -> updates(rows, keys, existing, update).map(updates -> {
+                    for (int i = 0; i < rows.size(); i++) {
+                        Object[] source = updates.get(i);
+                        if (source == null
+                                && keys.get(i).filter(existing::containsKey).isPresent()) {
+                            continue;
+                        }
+                        if (keys.get(i).map(last::get).orElse(i) != i) {
+                            throw updatedTwice();
+                        }
+                        run.changed()
+                                .add(
+                                        source == null
+                                                ? add(rows.get(i), arbiter)
+                                                : update(source, update));
+                    }
+                    return true;
+                }));
+    }
+
+    /** The rows of the update's source that pass its WHERE, by the number of their proposed row. */
+    private Promise<Map<Integer, Object[]>> updates(
+            List<Object[]> rows,
+            List<Optional<Key>> keys,
+            Map<Key, Object[]> existing,
+            PhysicalPlan.ConflictUpdate update) {
+        int width = table.descriptor().columns().size();
+        List<Object[]> conflicts = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            Optional<Object[]> old = keys.get(i).map(existing::get);
+            if (old.isPresent()) {
+                if (run.isTaken(table.key(old.get()))) {
+                    throw updatedTwice();
+                }
+                Object[] both = Arrays.copyOf(old.get(), 2 * width + 1);
+                System.arraycopy(rows.get(i), 0, both, width, width);
+                both[2 * width] = (long) i;
+                conflicts.add(both);
+            }
+        }
+        ExecContext context = PlanExecutor.define(
+                update.id(), () -> Promise.ready(new RowBatch(conflicts, true)), run.context());
+        return PlanExecutor.open(update.source(), context)
+                .drain(context.heldRows())
+                .map(passed -> {
+                    Map<Integer, Object[]> byNumber = new TreeMap<>();
+                    passed.forEach(row -> byNumber.put(((Long) row[2 * width]).intValue(), row));
+                    return byNumber;
+                });
+    }
+
+    private Object[] add(Object[] row, int arbiter) {
+        if (arbiter == BoundStatement.Insert.PRIMARY_KEY) {
+            run.writer().put(table.key(row), Optional.empty(), row);
+        } else {
+            run.writer().add(row);
+        }
+        return row;
+    }
+
+    private Object[] update(Object[] source, PhysicalPlan.ConflictUpdate update) {
+        Object[] row = UpdateRun.assigned(
+                table.descriptor(), source, update.sets(), run.context().eval());
+        run.writer().update(source, row, true);
+        return row;
+    }
+
+    private static SqlException overwrittenTwice() {
+        return new SqlException(
+                SqlState.CARDINALITY_VIOLATION,
+                "UPSERT or INSERT...ON CONFLICT command cannot affect row a second time");
+    }
+
+    private static SqlException updatedTwice() {
+        return SqlError.of(
+                        SqlState.CARDINALITY_VIOLATION,
+                        "ON CONFLICT DO UPDATE command cannot affect row a second time")
+                .hint("Ensure that no rows proposed for insertion within the same command have"
+                        + " duplicate constrained values.")
+                .toException();
+    }
+}

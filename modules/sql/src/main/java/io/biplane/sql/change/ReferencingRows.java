@@ -1,0 +1,109 @@
+package io.biplane.sql.change;
+
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.Reference;
+import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.ScanPage;
+import io.biplane.sql.types.KeyWriter;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * The child's side of a foreign key. It finds the rows that reference given values, in the index
+ * that begins with most of the key's columns. Without such an index it scans the table, once for
+ * all the values.
+ */
+@NullMarked
+final class ReferencingRows {
+    /** Our choice: a request stays in the tens of kilobytes. */
+    private static final int SPANS_MAX = 256;
+
+    /** Rows in one reply. Our choice: as the largest page of a query's scan. */
+    private static final int ROWS_MAX = 4_096;
+
+    private final List<Integer> ordinals;
+    private final StoredIndex index;
+
+    ReferencingRows(Reference reference, StoredTable child) {
+        this.ordinals = reference.childOrdinals();
+        StoredIndex best = child.primary();
+        for (int i = 0; i < child.secondary().size(); i++) {
+            IndexDescriptor described = child.descriptor().indexes().get(i);
+            StoredIndex other = child.secondary().get(i);
+            if (described.isReadable()
+                    && described.predicateSql().isEmpty()
+                    && ordinals.stream().allMatch(other::holds)
+                    && prefixLength(other, ordinals) > prefixLength(best, ordinals)) {
+                best = other;
+            }
+        }
+        this.index = best;
+    }
+
+    private static int prefixLength(StoredIndex index, List<Integer> ordinals) {
+        int length = 0;
+        while (length < index.keyLength() && ordinals.contains(index.keyOrdinal(length))) {
+            length++;
+        }
+        return length;
+    }
+
+    /**
+     * Where the rows with these values are.
+     *
+     * @param at the positions in each of {@code rows} of the foreign key's values, none of them
+     *     NULL
+     */
+    List<Span> spans(Collection<Object[]> rows, List<Integer> at) {
+        int length = prefixLength(index, ordinals);
+        TreeSet<Key> prefixes = new TreeSet<>();
+        for (Object[] row : rows) {
+            KeyWriter writer = new KeyWriter(index.prefix());
+            for (int i = 0; i < length; i++) {
+                index.append(writer, i, row[at.get(ordinals.indexOf(index.keyOrdinal(i)))]);
+            }
+            prefixes.add(writer.toKey());
+        }
+        return prefixes.stream()
+                .map(prefix -> new Span(prefix, prefix.prefixEnd()))
+                .toList();
+    }
+
+    /**
+     * Passes every entry in the spans to {@code action}, as a row with at least the foreign key and
+     * the primary key. The caller filters them.
+     */
+    Promise<Boolean> scan(List<Span> spans, KvTransaction transaction, Consumer<Object[]> action) {
+        return scan(new ArrayDeque<>(spans), transaction, action);
+    }
+
+    private Promise<Boolean> scan(
+            ArrayDeque<Span> left, KvTransaction transaction, Consumer<Object[]> action) {
+        if (left.isEmpty()) {
+            return Promise.ready(true);
+        }
+        List<Span> batch = new ArrayList<>();
+        while (!left.isEmpty() && batch.size() < SPANS_MAX) {
+            batch.add(left.remove());
+        }
+        return transaction.scan(batch, ROWS_MAX / batch.size()).flatMap(pages -> {
+            for (ScanPage page : pages) {
+                page.rows().forEach(pair -> action.accept(index.row(pair.key(), pair.value())));
+                page.resume().ifPresent(left::add);
+            }
+            return scan(left, transaction, action);
+        });
+    }
+}
