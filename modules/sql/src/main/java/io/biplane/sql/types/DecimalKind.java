@@ -41,6 +41,9 @@ final class DecimalKind extends Kind {
     private static final int WIRE_NAN = 0xC000;
     private static final int WIRE_INFINITY = 0xD000;
     private static final int WIRE_MINUS_INFINITY = 0xF000;
+    /** Means nothing, but is what PostgreSQL sends. */
+    private static final short WIRE_INFINITY_SCALE = 32;
+
     private static final Pattern NOT_FINITE = Pattern.compile("(?i)nan|[+-]?inf(inity)?");
 
     DecimalKind() {
@@ -94,6 +97,7 @@ final class DecimalKind extends Kind {
             return ByteBuffer.allocate(Short.BYTES * 4)
                     .putInt(0)
                     .putShort((short) sign)
+                    .putShort(special.isNaN() ? 0 : WIRE_INFINITY_SCALE)
                     .array();
         }
         BigDecimal number = (BigDecimal) value;

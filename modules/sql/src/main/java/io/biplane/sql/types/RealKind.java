@@ -148,15 +148,16 @@ final class RealKind extends Kind {
     @Override
     public List<Conversion> conversions() {
         Conversion.Context assignment = Conversion.Context.ASSIGNMENT;
+        Conversion.Context implicit = Conversion.Context.IMPLICIT;
         List<Conversion> all = new ArrayList<>(List.of(
                 // Not SAME: a FLOAT8 prints more digits.
-                new Conversion(this, FLOAT8, Conversion.Context.IMPLICIT, value -> value),
+                new Conversion(this, FLOAT8, implicit, value -> value),
                 new Conversion(FLOAT8, this, assignment, RealKind::narrow),
-                new Conversion(DECIMAL, this, assignment, value -> parse(DECIMAL.format(value))),
+                new Conversion(DECIMAL, this, implicit, value -> parse(DECIMAL.format(value))),
                 new Conversion(this, DECIMAL, assignment, value -> DECIMAL.parse(format(value)))));
         for (Kind integer : List.of(INT2, INT4, INT8)) {
             all.add(new Conversion(
-                    integer, this, assignment, value -> (double) ((Long) value).floatValue()));
+                    integer, this, implicit, value -> (double) ((Long) value).floatValue()));
             all.add(new Conversion(this, integer, assignment, FloatKind::toLong));
         }
         return all;

@@ -89,7 +89,7 @@ class DocumentationTest {
         String page = Files.readString(PAGE, StandardCharsets.UTF_8);
         String section = page.substring(page.indexOf("## Functions"));
         section = section.substring(0, section.indexOf("\n## ", 3));
-        Matcher matcher = Pattern.compile("`([a-z_]+)`").matcher(section);
+        Matcher matcher = Pattern.compile("`([a-z_0-9]+)`").matcher(section);
         TreeSet<String> listed = new TreeSet<>();
         while (matcher.find()) {
             listed.add(matcher.group(1));
