@@ -18,7 +18,6 @@ import io.biplane.sql.scalar.SimpleCase;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.array.RecordKind;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.typing.ArrayForms;
 import io.biplane.sql.typing.Coercion;
@@ -457,7 +456,7 @@ final class ExprBinder {
         Scalar operand = is.test() == Expr.TruthTest.NULL
                 ? bind(is.operand())
                 : condition(is.operand(), "IS " + is.test());
-        if (operand.type().kind() == RecordKind.RECORD) {
+        if (RowFunctions.isRow(operand.type().kind())) {
             return new Scalar.Call(
                     is.isNegated() ? RowFunctions.IS_NOT_NULL : RowFunctions.IS_NULL,
                     List.of(operand));

@@ -5,6 +5,7 @@ import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.JsonFunctions;
+import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
@@ -67,7 +68,9 @@ final class JsonBinder {
     private Scalar key(Expr expr) {
         Scalar key = exprs.bind(expr);
         Kind kind = key.type().kind();
-        if (kind == JsonbKind.JSONB || kind.element().isPresent()) {
+        if (kind == JsonbKind.JSONB
+                || RowFunctions.isRow(kind)
+                || kind.element().isPresent()) {
             throw new SqlException(
                     SqlState.INVALID_PARAMETER_VALUE,
                     "key value must be scalar, not array, composite, or json",

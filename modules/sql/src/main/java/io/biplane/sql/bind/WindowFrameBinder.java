@@ -8,12 +8,12 @@ import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.time.DateKind;
-import io.biplane.sql.types.time.IntervalKind;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Binds the offsets of one window's frame. An offset of RANGE becomes the ordering value at its
@@ -21,6 +21,7 @@ import java.util.List;
  */
 @NullMarked
 final class WindowFrameBinder {
+
     private final ExprBinder exprs;
     private final List<Scalar.WindowOrder> order;
     private final int position;
@@ -50,7 +51,7 @@ final class WindowFrameBinder {
         Kind kind = key.scalar().type().kind().general();
         SqlType distance = distanceType(kind);
         // As decimals, integers near their limits do not overflow.
-        Scalar value = kind == Kind.INT8
+        Scalar value = distance.equals(SqlType.INT8)
                 ? exprs.coercion().cast(key.scalar(), SqlType.DECIMAL, position, position)
                 : key.scalar();
         WindowFrame<Scalar> bound = frame.map((side, offset) -> exprs.operator(
@@ -66,20 +67,18 @@ final class WindowFrameBinder {
         return bound;
     }
 
-    /** TIME is left out because its arithmetic wraps at midnight. */
+    /** What can be added to the key: an interval, or a value of its own type. */
     private SqlType distanceType(Kind key) {
-        if (List.of(Kind.TIMESTAMP, Kind.TIMESTAMPTZ, DateKind.DATE, IntervalKind.INTERVAL)
-                .contains(key)) {
-            return SqlType.of(IntervalKind.INTERVAL);
-        }
-        if (List.of(Kind.INT8, Kind.DECIMAL, Kind.FLOAT8).contains(key)) {
-            return SqlType.of(key);
-        }
-        throw new SqlException(
-                SqlState.FEATURE_NOT_SUPPORTED,
-                "RANGE with offset PRECEDING/FOLLOWING is not supported for column type "
-                        + key.sqlName(),
-                position);
+        return Stream.of(Types.named("interval").orElseThrow(), key)
+                .filter(offset ->
+                        !key.isCyclic() && Types.infix("+", key, offset).isPresent())
+                .findFirst()
+                .map(SqlType::of)
+                .orElseThrow(() -> new SqlException(
+                        SqlState.FEATURE_NOT_SUPPORTED,
+                        "RANGE with offset PRECEDING/FOLLOWING is not supported for column type "
+                                + key.sqlName(),
+                        position));
     }
 
     private Scalar offset(Expr offset, SqlType type, WindowFrame.Units units) {

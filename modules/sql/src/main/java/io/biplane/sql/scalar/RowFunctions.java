@@ -5,8 +5,8 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.array.RecordKind;
 import io.biplane.sql.types.array.RecordValue;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -16,6 +16,8 @@ import java.util.List;
 /** The functions that rows as values are bound to. SQL cannot call them by name. */
 @NullMarked
 public final class RowFunctions {
+    private static final Kind RECORD = Types.named("record").orElseThrow();
+
     /** IS NULL of a row: all its fields are NULL. */
     public static final Function IS_NULL = Function.lenient(
             "all_null",
@@ -31,7 +33,7 @@ public final class RowFunctions {
             SqlType.BOOL,
             values -> values[0] instanceof RecordValue row && !row.fields().contains(Null.NULL));
 
-    /** The field with a name from {@link RecordKind#fields}. */
+    /** The field with a name from {@link Kind#fields}. */
     public static final Function FIELD = Function.strict(
             "record_field",
             List.of(),
@@ -40,12 +42,16 @@ public final class RowFunctions {
 
     private RowFunctions() {}
 
+    public static boolean isRow(Kind kind) {
+        return kind.equals(RECORD);
+    }
+
     /** The constructor of rows whose fields are of {@code kinds}. */
     public static Function row(List<Kind> kinds) {
         return Function.lenient(
                 "row",
                 kinds,
-                SqlType.of(RecordKind.RECORD),
+                SqlType.of(RECORD),
                 values -> new RecordValue(kinds, Arrays.asList(values), false));
     }
 
@@ -55,6 +61,6 @@ public final class RowFunctions {
                     SqlState.UNDEFINED_COLUMN,
                     "could not identify column \"" + name + "\" in record data type");
         }
-        return row.fields().get(RecordKind.RECORD.fields().indexOf(name));
+        return row.fields().get(RECORD.fields().indexOf(name));
     }
 }

@@ -543,7 +543,7 @@ public final class SqlSession {
             PlanSource.checkColumns(current.description().columns(), cursors.columns(fetch));
             return Promise.ready(cursors.fetch(fetch, work));
         }
-        cursors.close(statement.cursor());
+        cursors.close(((Statement.Close) statement).cursor());
         return Promise.ready(StatementResult.done("CLOSE CURSOR", work));
     }
 

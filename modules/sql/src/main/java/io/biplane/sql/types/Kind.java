@@ -238,6 +238,11 @@ public abstract class Kind {
     /** Order of two values that are not NULL: the order of their keys. */
     public abstract int compare(Object left, Object right);
 
+    /** Whether addition wraps around, so that a sum may sort before its operands. */
+    public boolean isCyclic() {
+        return false;
+    }
+
     /** Whether values can stand in keys. */
     public boolean isIndexable() {
         return true;

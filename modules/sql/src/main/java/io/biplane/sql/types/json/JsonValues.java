@@ -3,11 +3,10 @@ package io.biplane.sql.types.json;
 import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.TimestampText;
-import io.biplane.sql.types.array.RecordKind;
+import io.biplane.sql.types.array.RecordValue;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.style.TextStyle;
 
@@ -16,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -45,10 +45,15 @@ public final class JsonValues {
         if (value instanceof Boolean truth) {
             return new Json.Truth(truth);
         }
-        if (value instanceof SqlArray array) {
-            if (kind.oid() == RecordKind.RECORD.oid() || kind.element().isEmpty()) {
-                throw Unsupported.TYPE.at(0, kind.sqlName() + " in JSON").toException();
+        if (value instanceof RecordValue row) {
+            List<Object> members = new ArrayList<>();
+            for (int i = 0; i < row.fields().size(); i++) {
+                members.add(row.isNumbered() ? kind.fields().get(i) : "f" + (i + 1));
+                members.add(of(row.kinds().get(i), row.fields().get(i), style));
             }
+            return object(members.toArray());
+        }
+        if (value instanceof SqlArray array) {
             Kind element = kind.element().orElseThrow();
             return array(array.elements().stream()
                     .map(item -> of(element, item, style))

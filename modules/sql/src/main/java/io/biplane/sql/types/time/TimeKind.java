@@ -122,4 +122,9 @@ public final class TimeKind extends SecondsKind {
                         this,
                         (a, b) -> ofDay((Long) a - ((Interval) b).micros())));
     }
+
+    @Override
+    public boolean isCyclic() {
+        return true;
+    }
 }
