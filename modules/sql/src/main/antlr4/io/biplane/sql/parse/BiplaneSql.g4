@@ -213,7 +213,7 @@ tableConstraint
 references : REFERENCES tableName nameList? (MATCH_WORD (FULL | kind=name))? referentialAction* ;
 referentialAction : ON (DELETE | UPDATE) (CASCADE | RESTRICT | SET (NULL | DEFAULT) nameList? | NO name) ;
 constraintTiming : NOT? DEFERRABLE | INITIALLY (IMMEDIATE | IDENTIFIER) ;
-constraintWord : GENERATED | IDENTITY | MATCH_WORD | NO | OVERRIDING ;
+constraintWord : CONSTRAINTS | GENERATED | IDENTITY | MATCH_WORD | NO | OVERRIDING ;
 
 createIndex
     : CREATE UNIQUE? INDEX (IF NOT EXISTS)? name? ON tableName indexColumns storing? where?
@@ -231,6 +231,7 @@ showTables
     : SHOW TABLES (FROM tableName)?
     | SHOW CREATE TABLE? tableName
     | SHOW COLUMNS FROM tableName
+    | SHOW CONSTRAINTS FROM tableName
     ;
 
 databaseStatement
@@ -682,7 +683,7 @@ RELEASE : 'release' ; SAVEPOINT : 'savepoint' ;
 CLOSE : 'close' ; CURSOR : 'cursor' ; DECLARE : 'declare' ; FETCH : 'fetch' ; MOVE : 'move' ;
 EXCLUDE : 'exclude' ; FOLLOWING : 'following' ; NATURAL : 'natural' ; PRECEDING : 'preceding' ; WINDOW : 'window' ;
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
-DEFERRABLE : 'deferrable' ; FOREIGN : 'foreign' ; GENERATED : 'generated' ; IDENTITY : 'identity' ; INITIALLY : 'initially' ;
+CONSTRAINTS : 'constraints' ; DEFERRABLE : 'deferrable' ; FOREIGN : 'foreign' ; GENERATED : 'generated' ; IDENTITY : 'identity' ; INITIALLY : 'initially' ;
 OVERRIDING : 'overriding' ; MATCH_WORD : 'match' ; NO : 'no' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;

@@ -150,6 +150,7 @@ public sealed interface Statement
                     ShowDatabases,
                     ShowCreateTable,
                     ShowColumns,
+                    ShowConstraints,
                     PrivilegeStatement {}
 
     /**
@@ -244,6 +245,8 @@ public sealed interface Statement
     record ShowCreateTable(TableName name) implements Schema {}
 
     record ShowColumns(TableName name) implements Schema {}
+
+    record ShowConstraints(TableName name) implements Schema {}
 
     /** Statements on the session itself. */
     sealed interface Session extends Statement {}

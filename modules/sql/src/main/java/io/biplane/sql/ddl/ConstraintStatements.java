@@ -2,18 +2,26 @@ package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.pgcatalog.ListedConstraint;
+import io.biplane.sql.types.SqlType;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What CREATE TABLE and DROP TABLE do about foreign keys, which involve other tables. */
+/**
+ * What CREATE TABLE and DROP TABLE do about foreign keys, which involve other tables; and SHOW
+ * CONSTRAINTS.
+ */
 @NullMarked
 final class ConstraintStatements {
     private final CatalogStore store;
@@ -66,6 +74,27 @@ final class ConstraintStatements {
                                     .map(catalog::qualifiedName)
                                     .toList());
         });
+    }
+
+    /** Source: CockroachDB "SHOW CONSTRAINTS". */
+    static SchemaStatements.Table show(CatalogSnapshot catalog, TableDescriptor table) {
+        return new SchemaStatements.Table(
+                List.of(
+                        new Output("table_name", SqlType.STRING),
+                        new Output("constraint_name", SqlType.STRING),
+                        new Output("constraint_type", SqlType.STRING),
+                        new Output("details", SqlType.STRING),
+                        new Output("validated", SqlType.BOOL)),
+                ListedConstraint.of(catalog, table).stream()
+                        .sorted(Comparator.comparing(ListedConstraint::name))
+                        .map(one -> new Object[] {
+                            table.name(),
+                            one.name(),
+                            one.type().text(),
+                            one.definition(),
+                            one.isValidated()
+                        })
+                        .toList());
     }
 
     /** Drops the foreign keys that reference the tables; 2BP01 without CASCADE. */

@@ -278,10 +278,14 @@ public final class SchemaStatements {
         }
         if (statement instanceof Statement.ShowCreateTable show) {
             TableDescriptor table = TableNames.resolve(catalog, database, show.name());
-            String text = TableDefinitions.createStatement(table);
+            String text = TableDefinitions.createStatement(catalog, table);
             return new Table(
                     strings("table_name", "create_statement"),
                     List.<Object[]>of(new Object[] {table.name(), text}));
+        }
+        if (statement instanceof Statement.ShowConstraints show) {
+            return ConstraintStatements.show(
+                    catalog, TableNames.resolve(catalog, database, show.name()));
         }
         if (statement instanceof Statement.ShowColumns show) {
             return columns(TableNames.resolve(catalog, database, show.name()));

@@ -4,11 +4,13 @@ import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Unparser;
+import io.biplane.sql.pgcatalog.ConstraintText;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.typing.TypeNames;
@@ -134,7 +136,7 @@ final class TableDefinitions {
     }
 
     /** Text that creates the same table, in CockroachDB's layout. */
-    static String createStatement(TableDescriptor table) {
+    static String createStatement(CatalogSnapshot catalog, TableDescriptor table) {
         StringBuilder text = new StringBuilder("CREATE TABLE public.");
         text.append(Unparser.name(table.name())).append(" (\n");
         for (ColumnDescriptor column : table.columns()) {
@@ -150,6 +152,10 @@ final class TableDefinitions {
                     + String.join(", ", keys) + ")");
         }
         table.indexes().forEach(index -> rest.add(IndexDefinitions.text(table, index)));
+        table.constraints()
+                .all()
+                .forEach(one -> rest.add("CONSTRAINT " + Unparser.name(one.name()) + " "
+                        + ConstraintText.of(catalog, table, one, Unparser::name)));
         if (rest.isEmpty()) {
             int comma = text.lastIndexOf(",\n");
             return (comma < 0 ? text : text.replace(comma, comma + 1, ""))

@@ -186,6 +186,9 @@ final class AstBuilder {
         if (context.CREATE() != null) {
             return new Statement.ShowCreateTable(Names.table(context.tableName()));
         }
+        if (context.CONSTRAINTS() != null) {
+            return new Statement.ShowConstraints(Names.table(context.tableName()));
+        }
         if (context.COLUMNS() != null) {
             return new Statement.ShowColumns(Names.table(context.tableName()));
         }

@@ -130,6 +130,9 @@ public final class Unparser {
         if (schema instanceof Statement.ShowCreateTable show) {
             return "SHOW CREATE TABLE " + table(show.name());
         }
+        if (schema instanceof Statement.ShowConstraints show) {
+            return "SHOW CONSTRAINTS FROM " + table(show.name());
+        }
         if (schema instanceof Statement.ShowColumns show) {
             return "SHOW COLUMNS FROM " + table(show.name());
         }

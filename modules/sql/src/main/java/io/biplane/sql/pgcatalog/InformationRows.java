@@ -1,14 +1,12 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
-import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SecondsKind;
 import io.biplane.sql.types.SqlType;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -149,159 +147,6 @@ final class InformationRows {
                 NO,
                 "NEVER",
                 relation.isSystem() ? NO : YES);
-    }
-
-    /** Constraints that have an index. */
-    private static List<Relation> keys(SystemCatalog catalog) {
-        List<Relation> keys = new ArrayList<>(catalog.relations().all());
-        keys.removeIf(relation ->
-                !relation.index().filter(Relation.Index::isConstraint).isPresent());
-        return keys;
-    }
-
-    /** A column that cannot be NULL counts as a check. */
-    private interface NotNull {
-        void row(Relation table, String constraint, String column);
-    }
-
-    private static void notNulls(SystemCatalog catalog, NotNull out) {
-        for (Relation relation : catalog.relations().all()) {
-            if (!relation.isSystem() && !relation.isIndex()) {
-                for (RelationRows.Attribute attribute : RelationRows.columns(relation)) {
-                    if (!attribute.column().isNullable()) {
-                        String name = relation.schemaOid() + "_" + relation.oid() + "_"
-                                + attribute.number() + "_not_null";
-                        out.row(relation, name, attribute.column().name());
-                    }
-                }
-            }
-        }
-    }
-
-    static void tableConstraints(SystemCatalog catalog, RowWriter out) {
-        out.columns(
-                "constraint_catalog",
-                "constraint_schema",
-                "constraint_name",
-                "table_catalog",
-                "table_schema",
-                "table_name",
-                "constraint_type",
-                "is_deferrable",
-                "initially_deferred",
-                "enforced",
-                "nulls_distinct");
-        String database = database(catalog);
-        for (Relation key : keys(catalog)) {
-            boolean isPrimary = key.index().orElseThrow().isPrimary();
-            out.row(
-                    database,
-                    key.schema(),
-                    key.name(),
-                    database,
-                    key.schema(),
-                    key.table().name(),
-                    isPrimary ? "PRIMARY KEY" : "UNIQUE",
-                    NO,
-                    NO,
-                    YES,
-                    isPrimary ? Null.NULL : YES);
-        }
-        notNulls(
-                catalog,
-                (table, name, column) -> out.row(
-                        database,
-                        table.schema(),
-                        name,
-                        database,
-                        table.schema(),
-                        table.name(),
-                        "CHECK",
-                        NO,
-                        NO,
-                        YES,
-                        Null.NULL));
-    }
-
-    static void checks(SystemCatalog catalog, RowWriter out) {
-        out.columns("constraint_catalog", "constraint_schema", "constraint_name", "check_clause");
-        notNulls(
-                catalog,
-                (table, name, column) ->
-                        out.row(database(catalog), table.schema(), name, column + " IS NOT NULL"));
-    }
-
-    /** {@code key_column_usage}, and {@code constraint_column_usage}, which has no positions. */
-    static void keyColumns(SystemCatalog catalog, RowWriter out) {
-        out.columns(
-                "constraint_catalog",
-                "constraint_schema",
-                "constraint_name",
-                "table_catalog",
-                "table_schema",
-                "table_name",
-                "column_name",
-                "ordinal_position");
-        String database = database(catalog);
-        for (Relation key : keys(catalog)) {
-            List<IndexDescriptor.Column> columns = key.index().orElseThrow().key();
-            for (int i = 0; i < columns.size(); i++) {
-                out.row(
-                        database,
-                        key.schema(),
-                        key.name(),
-                        database,
-                        key.schema(),
-                        key.table().name(),
-                        key.table().column(columns.get(i).ordinal()).name(),
-                        i + 1);
-            }
-        }
-    }
-
-    static void constraintColumns(SystemCatalog catalog, RowWriter out) {
-        out.columns(
-                "constraint_catalog",
-                "constraint_schema",
-                "constraint_name",
-                "table_catalog",
-                "table_schema",
-                "table_name",
-                "column_name");
-        String database = database(catalog);
-        for (Relation key : keys(catalog)) {
-            key.index()
-                    .orElseThrow()
-                    .key()
-                    .forEach(column -> out.row(
-                            database,
-                            key.schema(),
-                            key.name(),
-                            database,
-                            key.schema(),
-                            key.table().name(),
-                            key.table().column(column.ordinal()).name()));
-        }
-    }
-
-    static void constraintTables(SystemCatalog catalog, RowWriter out) {
-        out.columns(
-                "constraint_catalog",
-                "constraint_schema",
-                "constraint_name",
-                "table_catalog",
-                "table_schema",
-                "table_name");
-        String database = database(catalog);
-        for (Relation key : keys(catalog)) {
-            out.row(
-                    database,
-                    key.schema(),
-                    key.name(),
-                    database,
-                    key.schema(),
-                    key.table().name());
-        }
     }
 
     static void views(SystemCatalog catalog, RowWriter out) {

@@ -1,6 +1,7 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.Kind;
@@ -32,9 +33,13 @@ final class RelationRows {
                 "relnatts",
                 "relhasrules",
                 "relispopulated",
-                "relreplident");
+                "relreplident",
+                "relchecks",
+                "relhastriggers");
         for (Relation relation : catalog.relations().all()) {
             boolean isView = kind(relation).equals("v");
+            Constraints constraints =
+                    relation.isIndex() ? Constraints.NONE : relation.table().constraints();
             out.row(
                     relation.oid(),
                     relation.name(),
@@ -49,7 +54,10 @@ final class RelationRows {
                     columns(relation).size(),
                     isView,
                     true,
-                    relation.isIndex() || relation.isSystem() ? "n" : "d");
+                    relation.isIndex() || relation.isSystem() ? "n" : "d",
+                    constraints.checks().size(),
+                    // psql looks for foreign keys only where there are triggers.
+                    constraints.wasReferenced() || !constraints.foreignKeys().isEmpty());
         }
     }
 
@@ -197,45 +205,6 @@ final class RelationRows {
     /** The columns' numbers in {@code pg_attribute}. */
     static List<Integer> numbers(TableDescriptor table, List<Integer> ordinals) {
         return ordinals.stream().map(ordinal -> table.column(ordinal).id()).toList();
-    }
-
-    static void constraints(SystemCatalog catalog, RowWriter out) {
-        out.columns(
-                "oid",
-                "conname",
-                "connamespace",
-                "contype",
-                "convalidated",
-                "conrelid",
-                "conindid",
-                "confupdtype",
-                "confdeltype",
-                "confmatchtype",
-                "conislocal",
-                "connoinherit",
-                "conkey");
-        for (Relation relation : catalog.relations().all()) {
-            if (relation.isIndex() && relation.index().orElseThrow().isConstraint()) {
-                Relation.Index index = relation.index().orElseThrow();
-                List<Integer> key = index.key().stream()
-                        .map(IndexDescriptor.Column::ordinal)
-                        .toList();
-                out.row(
-                        relation.oid(),
-                        relation.name(),
-                        relation.schemaOid(),
-                        index.isPrimary() ? "p" : "u",
-                        true,
-                        relation.tableOid(),
-                        relation.oid(),
-                        " ",
-                        " ",
-                        " ",
-                        true,
-                        true,
-                        numbers(relation.table(), key));
-            }
-        }
     }
 
     static void tables(SystemCatalog catalog, RowWriter out) {

@@ -3,7 +3,6 @@ package io.biplane.sql.pgcatalog;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.pgcatalog.Relation.Index;
-import io.biplane.sql.types.KeyEncoding;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,7 +46,7 @@ final class Relations {
         byName.putIfAbsent(relation.schema() + "." + relation.name(), relation);
     }
 
-    private static List<Relation> indexes(TableDescriptor table) {
+    static List<Relation> indexes(TableDescriptor table) {
         List<Relation> indexes = new ArrayList<>();
         boolean hasPrimaryKey = !table.column(table.keyOrdinals().get(0)).isHidden();
         if (hasPrimaryKey) {
@@ -55,7 +54,7 @@ final class Relations {
                     .map(ordinal -> new IndexDescriptor.Column(ordinal, false))
                     .toList();
             indexes.add(new Relation(
-                    ObjectIds.part(table.id(), KeyEncoding.PRIMARY_INDEX_ID),
+                    ObjectIds.part(table.id(), table.primaryIndexId()),
                     table.primaryKeyName(),
                     PUBLIC,
                     table,

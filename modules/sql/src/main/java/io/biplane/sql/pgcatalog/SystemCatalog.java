@@ -11,6 +11,7 @@ import io.biplane.sql.types.style.CatalogNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,7 +35,7 @@ public final class SystemCatalog implements CatalogNames {
         SOURCES.put(pg + "pg_attrdef", new Source(true, RelationRows::defaults));
         SOURCES.put(pg + "pg_attribute", new Source(true, RelationRows::attributes));
         SOURCES.put(pg + "pg_class", new Source(true, RelationRows::classes));
-        SOURCES.put(pg + "pg_constraint", new Source(true, RelationRows::constraints));
+        SOURCES.put(pg + "pg_constraint", new Source(true, ConstraintRows::constraints));
         SOURCES.put(pg + "pg_index", new Source(true, RelationRows::indexes));
         SOURCES.put(pg + "pg_indexes", new Source(true, RelationRows::indexNames));
         SOURCES.put(pg + "pg_tables", new Source(true, RelationRows::tables));
@@ -73,24 +74,26 @@ public final class SystemCatalog implements CatalogNames {
         SOURCES.put(
                 standard + "applicable_roles", new Source(false, InformationRows::applicableRoles));
         SOURCES.put(standard + "character_sets", new Source(false, InformationRows::characterSets));
-        SOURCES.put(standard + "check_constraints", new Source(false, InformationRows::checks));
+        SOURCES.put(standard + "check_constraints", new Source(false, ConstraintRows::checks));
         SOURCES.put(standard + "columns", new Source(false, InformationRows::columns));
         SOURCES.put(
                 standard + "constraint_column_usage",
-                new Source(false, InformationRows::constraintColumns));
+                new Source(false, ConstraintRows::columnUsage));
         SOURCES.put(
-                standard + "constraint_table_usage",
-                new Source(false, InformationRows::constraintTables));
+                standard + "constraint_table_usage", new Source(false, ConstraintRows::tableUsage));
         SOURCES.put(standard + "enabled_roles", new Source(false, InformationRows::enabledRoles));
         SOURCES.put(
                 standard + "information_schema_catalog_name",
                 new Source(false, InformationRows::catalogName));
-        SOURCES.put(standard + "key_column_usage", new Source(false, InformationRows::keyColumns));
+        SOURCES.put(standard + "key_column_usage", new Source(false, ConstraintRows::keyColumns));
+        SOURCES.put(
+                standard + "referential_constraints",
+                new Source(false, ConstraintRows::referential));
         SOURCES.put(standard + "role_table_grants", new Source(false, InformationRows::privileges));
         SOURCES.put(standard + "schemata", new Source(false, InformationRows::schemata));
         SOURCES.put(
                 standard + "table_constraints",
-                new Source(false, InformationRows::tableConstraints));
+                new Source(false, ConstraintRows::tableConstraints));
         SOURCES.put(standard + "table_privileges", new Source(false, InformationRows::privileges));
         SOURCES.put(standard + "tables", new Source(false, InformationRows::tables));
         SOURCES.put(standard + "views", new Source(false, InformationRows::views));
@@ -109,6 +112,8 @@ public final class SystemCatalog implements CatalogNames {
 
     /** Absent until first used. */
     private Optional<Relations> relations = Optional.empty();
+
+    private Optional<SortedMap<Long, ListedConstraint>> constraints = Optional.empty();
 
     private final TreeMap<Long, List<Object[]>> rows = new TreeMap<>();
 
@@ -141,6 +146,24 @@ public final class SystemCatalog implements CatalogNames {
 
     SessionFacts facts() {
         return facts;
+    }
+
+    /** Those of the database, by id. */
+    SortedMap<Long, ListedConstraint> constraints() {
+        if (constraints.isEmpty()) {
+            TreeMap<Long, ListedConstraint> byOid = new TreeMap<>();
+            for (TableDescriptor table : snapshot.tables(database.id())) {
+                for (ListedConstraint one : ListedConstraint.of(snapshot, table)) {
+                    // Ids that come from names can collide.
+                    ListedConstraint free = one;
+                    while (byOid.putIfAbsent(free.oid(), free) != null) {
+                        free = free.withNextOid();
+                    }
+                }
+            }
+            constraints = Optional.of(byOid);
+        }
+        return constraints.get();
     }
 
     Relations relations() {

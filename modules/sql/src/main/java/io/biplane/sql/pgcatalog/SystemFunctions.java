@@ -167,11 +167,8 @@ final class SystemFunctions {
     }
 
     private static Optional<String> constraint(SystemCatalog catalog, long oid) {
-        return catalog.relations()
-                .withOid(oid)
-                .filter(relation ->
-                        relation.index().filter(Relation.Index::isConstraint).isPresent())
-                .map(Definitions::constraint);
+        return Optional.ofNullable(catalog.constraints().get(oid))
+                .map(ListedConstraint::definition);
     }
 
     /** The statement; with a number above 0, that column alone. */

@@ -93,6 +93,8 @@ record ObjectRules(
             });
         } else if (statement instanceof Statement.ShowCreateTable show) {
             table(show.name()).ifPresent(table -> table.requireAny(user));
+        } else if (statement instanceof Statement.ShowConstraints show) {
+            table(show.name()).ifPresent(table -> table.requireAny(user));
         } else if (statement instanceof Statement.ShowColumns show) {
             table(show.name()).ifPresent(table -> table.requireAny(user));
         } else if (!(statement
