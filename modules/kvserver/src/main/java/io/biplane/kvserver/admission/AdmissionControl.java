@@ -67,9 +67,9 @@ public final class AdmissionControl implements Cores.Gate {
      *
      * @return false if it was queued
      */
-    public boolean admit(CpuAccount account, Priority priority, Runnable admitted) {
+    public boolean admit(CpuAccount account, WorkPriority priority, Runnable admitted) {
         measure(AdmissionMeasurement.Requested.INSTANCE);
-        if (priority == Priority.BYPASS
+        if (priority == WorkPriority.BYPASS
                 || !settings.value(ENABLED)
                 || (waitingBatches == 0 && !cores.isOverloaded() && hasSlot())) {
             measure(new AdmissionMeasurement.Admitted(true, 0));
@@ -109,11 +109,11 @@ public final class AdmissionControl implements Cores.Gate {
             return false;
         }
         waitingTasks++;
-        add(account, lane == Cores.Lane.GATED_FIRST ? Priority.HIGH : Priority.NORMAL, false, turn);
+        add(account, lane == Cores.Lane.GATED_FIRST ? WorkPriority.HIGH : WorkPriority.NORMAL, false, turn);
         return true;
     }
 
-    private void add(CpuAccount account, Priority priority, boolean isBatch, Runnable turn) {
+    private void add(CpuAccount account, WorkPriority priority, boolean isBatch, Runnable turn) {
         long nowNanos = services.monotonicNanos();
         queue.add(account, priority, isBatch, new Held(turn, isBatch, nowNanos), nowNanos);
         measureQueues();

@@ -201,7 +201,7 @@ public final class Intake {
     /** One call on its way to its replica. */
     private final class Passage implements AdmissionSlot {
         private final Call call;
-        private final Priority priority;
+        private final WorkPriority priority;
         private final CpuAccount account;
         private final boolean isLimited;
         private final long sinceNanos = services.monotonicNanos();
@@ -210,10 +210,10 @@ public final class Intake {
 
         Passage(Call call) {
             this.call = call;
-            this.priority = Priority.of(call.batch());
+            this.priority = WorkPriority.of(call.batch());
             this.account = accountOf(call.batch());
             this.isLimited =
-                    priority != Priority.BYPASS && !isExempt(call.batch().tenant());
+                    priority != WorkPriority.BYPASS && !isExempt(call.batch().tenant());
         }
 
         void waitsFor(AdmissionStage stage) {
@@ -240,7 +240,7 @@ public final class Intake {
                 return;
             }
             server.replicaFor(call, hasWaited).ifPresent(replica -> {
-                if (priority != Priority.BYPASS) {
+                if (priority != WorkPriority.BYPASS) {
                     slot = admission.takeSlot(replica);
                 }
                 replica.execute(call.batch(), call.requestId(), call.replyTo(), this);

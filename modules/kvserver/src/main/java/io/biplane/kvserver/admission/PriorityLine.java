@@ -14,27 +14,27 @@ final class PriorityLine<T> {
      */
     static final long PROMOTION_NANOS = 10_000_000_000L;
 
-    record Entry<T>(T work, Priority priority, long sinceNanos) {
+    record Entry<T>(T work, WorkPriority priority, long sinceNanos) {
         /** Whether it goes strictly before {@code other}. */
         boolean precedes(Entry<T> other, long nowNanos) {
             int order = priorityAt(nowNanos).compareTo(other.priorityAt(nowNanos));
             return order != 0 ? order < 0 : sinceNanos < other.sinceNanos;
         }
 
-        private Priority priorityAt(long nowNanos) {
-            return priority == Priority.LOW && nowNanos - sinceNanos >= PROMOTION_NANOS
-                    ? Priority.NORMAL
+        private WorkPriority priorityAt(long nowNanos) {
+            return priority == WorkPriority.LOW && nowNanos - sinceNanos >= PROMOTION_NANOS
+                    ? WorkPriority.NORMAL
                     : priority;
         }
     }
 
     /** By the priority's ordinal. */
     private final List<ArrayDeque<Entry<T>>> lines =
-            Stream.of(Priority.values()).map(any -> new ArrayDeque<Entry<T>>()).toList();
+            Stream.of(WorkPriority.values()).map(any -> new ArrayDeque<Entry<T>>()).toList();
 
     private int size;
 
-    void add(T work, Priority priority, long nowNanos) {
+    void add(T work, WorkPriority priority, long nowNanos) {
         lines.get(priority.ordinal()).add(new Entry<>(work, priority, nowNanos));
         size++;
     }

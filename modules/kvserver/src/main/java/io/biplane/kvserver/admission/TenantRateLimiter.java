@@ -56,7 +56,7 @@ final class TenantRateLimiter<T> {
     }
 
     /** Takes the tokens and returns true, or queues the work for {@link #takeDue}. */
-    boolean tryPass(TenantId tenant, Priority priority, double cost, T work, long nowNanos) {
+    boolean tryPass(TenantId tenant, WorkPriority priority, double cost, T work, long nowNanos) {
         Limit limit = limits.get();
         Bucket<T> bucket = buckets.computeIfAbsent(tenant, first -> new Bucket<>());
         bucket.fill(limit, nowNanos);

@@ -51,7 +51,7 @@ final class WorkQueue<T> {
     /** The time used by the tenant that was last served in its turn; it never falls. */
     private long levelNanos;
 
-    void add(CpuAccount account, Priority priority, boolean needsSlot, T work, long nowNanos) {
+    void add(CpuAccount account, WorkPriority priority, boolean needsSlot, T work, long nowNanos) {
         Tenant<T> tenant = tenants.computeIfAbsent(account, Tenant::new);
         if (tenant.isEmpty()) {
             long lead = tenant.usedNanos() - levelNanos;

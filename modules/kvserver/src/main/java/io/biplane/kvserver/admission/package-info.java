@@ -6,7 +6,7 @@
  *   task of a session, flow or job --&gt; AdmissionControl --&gt; core
  * </pre>
  *
- * <p>{@link io.biplane.kvserver.admission.Priority} classifies a batch. Raft and store liveness
+ * <p>{@link io.biplane.kvserver.admission.WorkPriority} classifies a batch. Raft and store liveness
  * messages never pass the kv-server, so they never wait here.
  *
  * <p>Left out: store tokens, tenant weights, elastic CPU tokens and epoch-LIFO.

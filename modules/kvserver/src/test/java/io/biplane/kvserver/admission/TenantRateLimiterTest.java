@@ -13,16 +13,16 @@ class TenantRateLimiterTest {
     private final TenantRateLimiter<String> limiter =
             new TenantRateLimiter<>(() -> new TenantRateLimiter.Limit(10, 2));
 
-    private boolean pass(String work, Priority priority, double cost) {
+    private boolean pass(String work, WorkPriority priority, double cost) {
         return limiter.tryPass(ONE, priority, cost, work, 0);
     }
 
     @Test
     void a_burst_passes_and_the_rest_follows_at_the_rate_by_priority() {
-        assertThat(pass("a", Priority.NORMAL, 2)).isTrue();
-        assertThat(pass("b", Priority.NORMAL, 1)).isFalse();
-        assertThat(pass("c", Priority.HIGH, 1)).isFalse();
-        assertThat(limiter.tryPass(new TenantId(4), Priority.NORMAL, 1, "other", 0))
+        assertThat(pass("a", WorkPriority.NORMAL, 2)).isTrue();
+        assertThat(pass("b", WorkPriority.NORMAL, 1)).isFalse();
+        assertThat(pass("c", WorkPriority.HIGH, 1)).isFalse();
+        assertThat(limiter.tryPass(new TenantId(4), WorkPriority.NORMAL, 1, "other", 0))
                 .isTrue();
         long due = limiter.deadlineNanos(0);
         assertThat(due / MILLI).isEqualTo(100);
@@ -34,8 +34,8 @@ class TenantRateLimiterTest {
 
     @Test
     void work_above_the_burst_passes_and_leaves_a_debt_that_an_exemption_ends() {
-        assertThat(pass("large", Priority.NORMAL, 101)).isTrue();
-        assertThat(pass("small", Priority.NORMAL, 1)).isFalse();
+        assertThat(pass("large", WorkPriority.NORMAL, 101)).isTrue();
+        assertThat(pass("small", WorkPriority.NORMAL, 1)).isFalse();
         assertThat(limiter.deadlineNanos(0)).isEqualTo(TenantRateLimiter.RECHECK_NANOS);
         assertThat(limiter.takeDue(any -> false, 9_900 * MILLI)).isEmpty();
         assertThat(limiter.takeDue(any -> true, 9_900 * MILLI)).containsExactly("small");

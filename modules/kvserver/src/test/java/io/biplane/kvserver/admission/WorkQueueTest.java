@@ -21,11 +21,11 @@ class WorkQueueTest {
 
     @Test
     void the_order_is_share_then_priority_then_arrival() {
-        queue.add(noisy, Priority.LOW, true, "low", 0);
-        queue.add(noisy, Priority.NORMAL, false, "first", 1);
-        queue.add(noisy, Priority.NORMAL, true, "second", 2);
-        queue.add(noisy, Priority.HIGH, true, "high", 3);
-        queue.add(quiet, Priority.LOW, true, "quiet", 4);
+        queue.add(noisy, WorkPriority.LOW, true, "low", 0);
+        queue.add(noisy, WorkPriority.NORMAL, false, "first", 1);
+        queue.add(noisy, WorkPriority.NORMAL, true, "second", 2);
+        queue.add(noisy, WorkPriority.HIGH, true, "high", 3);
+        queue.add(quiet, WorkPriority.LOW, true, "quiet", 4);
         noisy.addBusy(MILLI);
         assertThat(List.of(next(5), next(5), next(5), next(5), next(5)))
                 .containsExactly("quiet", "high", "first", "second", "low");
@@ -36,8 +36,8 @@ class WorkQueueTest {
     void tenants_get_equal_time_whatever_their_costs_and_their_past() {
         noisy.addBusy(60_000 * MILLI);
         for (int i = 0; i < 1_000; i++) {
-            queue.add(noisy, Priority.NORMAL, true, "noisy", 0);
-            queue.add(quiet, Priority.NORMAL, true, "quiet", 0);
+            queue.add(noisy, WorkPriority.NORMAL, true, "noisy", 0);
+            queue.add(quiet, WorkPriority.NORMAL, true, "quiet", 0);
         }
         for (int i = 0; i < 500; i++) {
             boolean isNoisy = next(0).equals("noisy");
@@ -48,8 +48,8 @@ class WorkQueueTest {
 
     @Test
     void without_a_slot_only_tasks_pass() {
-        queue.add(noisy, Priority.HIGH, true, "batch", 0);
-        queue.add(noisy, Priority.NORMAL, false, "task", 1);
+        queue.add(noisy, WorkPriority.HIGH, true, "batch", 0);
+        queue.add(noisy, WorkPriority.NORMAL, false, "task", 1);
         assertThat(queue.poll(false, 2)).contains("task");
         assertThat(queue.poll(false, 2)).isEmpty();
         assertThat(next(2)).isEqualTo("batch");
@@ -58,10 +58,10 @@ class WorkQueueTest {
     @Test
     void neither_low_priority_nor_a_tenant_above_its_share_starves() {
         long later = PriorityLine.PROMOTION_NANOS;
-        queue.add(noisy, Priority.LOW, true, "low", 0);
-        queue.add(noisy, Priority.NORMAL, true, "normal", later);
+        queue.add(noisy, WorkPriority.LOW, true, "low", 0);
+        queue.add(noisy, WorkPriority.NORMAL, true, "normal", later);
         noisy.addBusy(500 * MILLI);
-        queue.add(quiet, Priority.NORMAL, true, "quiet", later);
+        queue.add(quiet, WorkPriority.NORMAL, true, "quiet", later);
         assertThat(List.of(next(later), next(later), next(later)))
                 .containsExactly("low", "quiet", "normal");
     }

@@ -20,7 +20,6 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -205,7 +204,7 @@ final class ExpectBinder {
      */
     private boolean isOfKeyWithOneValue(String label) {
         String name = label.substring(0, Math.max(0, label.indexOf('=')));
-        boolean isOfOneKey = !label.matches(".* with .*=.*");
+        boolean isOfOneKey = !label.matches(".*(,| with ).*=.*");
         return isOfOneKey
                 && variants.stream()
                                 .flatMap(one -> one.choices().stream())
@@ -234,7 +233,13 @@ final class ExpectBinder {
             meant.add(label);
             return;
         }
-        if (Arrays.stream(label.split(",(?=[^,=]+=)")).anyMatch(this::isOfKeyWithOneValue)) {
+        List<String> choices = List.of(label.split(",(?=[^,=]+=)"));
+        long keys = choices.stream().map(choice -> choice.split("=")[0]).distinct().count();
+        if (keys > 1 && keys == choices.size()) {
+            choices.forEach(choice -> checkVariant(choice, position));
+            return;
+        }
+        if (isOfKeyWithOneValue(label)) {
             passedOver.putIfAbsent(label.substring(0, label.indexOf('=') + 1), position);
             known.context().passOver(position, label);
             return;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-class PriorityTest {
+class WorkPriorityTest {
     private static final TenantId TENANT = new TenantId(3);
     private static final Key ROW = TenantKeys.index(TENANT, 104, 1);
     private static final Key INSTANCE =
@@ -29,8 +29,8 @@ class PriorityTest {
                 tenant, new TxnId(1, 1, 1), Timestamp.ZERO, Timestamp.ZERO, List.of(requests));
     }
 
-    private static Priority of(TenantId tenant, KvRequest... requests) {
-        return Priority.of(batch(tenant, requests));
+    private static WorkPriority of(TenantId tenant, KvRequest... requests) {
+        return WorkPriority.of(batch(tenant, requests));
     }
 
     private static KvRequest put(Key key, int bytes) {
@@ -47,7 +47,7 @@ class PriorityTest {
                         of(TenantId.SYSTEM, put(Keyspace.liveness(new NodeId(1)), 20)),
                         of(TenantId.SYSTEM, new KvRequest.RelocateLease(ROW, new NodeId(2))),
                         of(TENANT, refresh(INSTANCE), put(INSTANCE, 20))))
-                .containsOnly(Priority.BYPASS);
+                .containsOnly(WorkPriority.BYPASS);
     }
 
     @Test
@@ -60,19 +60,19 @@ class PriorityTest {
                         of(TENANT, new KvRequest.RelocateLease(ROW, new NodeId(2))),
                         of(TENANT, new KvRequest.Scan(MetaKeys.records(TENANT), 8, false)),
                         of(TenantId.SYSTEM, put(TenantKeys.index(TenantId.SYSTEM, 104, 1), 20))))
-                .doesNotContain(Priority.BYPASS);
+                .doesNotContain(WorkPriority.BYPASS);
     }
 
     @Test
     void bulk_and_background_work_is_low_except_on_system_tables() {
-        assertThat(of(TENANT, new KvRequest.Get(ROW))).isEqualTo(Priority.NORMAL);
+        assertThat(of(TENANT, new KvRequest.Get(ROW))).isEqualTo(WorkPriority.NORMAL);
         assertThat(of(
                         TenantId.SYSTEM,
                         new KvRequest.Export(Span.of(ROW), Timestamp.ZERO, false, 1)))
-                .isEqualTo(Priority.LOW);
-        assertThat(Priority.of(batch(TENANT, new KvRequest.Get(ROW)).withBackground(true)))
-                .isEqualTo(Priority.LOW);
-        assertThat(Priority.of(batch(TENANT, new KvRequest.Get(INSTANCE)).withBackground(true)))
-                .isEqualTo(Priority.HIGH);
+                .isEqualTo(WorkPriority.LOW);
+        assertThat(WorkPriority.of(batch(TENANT, new KvRequest.Get(ROW)).withBackground(true)))
+                .isEqualTo(WorkPriority.LOW);
+        assertThat(WorkPriority.of(batch(TENANT, new KvRequest.Get(INSTANCE)).withBackground(true)))
+                .isEqualTo(WorkPriority.HIGH);
     }
 }

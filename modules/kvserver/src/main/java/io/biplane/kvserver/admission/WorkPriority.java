@@ -11,7 +11,7 @@ import io.biplane.kv.keys.TenantKeys;
 import java.util.List;
 
 /** The order of one tenant's work, most urgent first. */
-public enum Priority {
+public enum WorkPriority {
     /** Never waits: node liveness, range addressing, lease moves and SQL server heartbeats. */
     BYPASS,
     /** Others wait for it: system tables, and transactions that hold locks. */
@@ -24,7 +24,7 @@ public enum Priority {
     private static final int HEARTBEAT_BYTES_MAX = 256;
 
     /** Classifies by keys and kind. A sender can only lower the priority of its batch. */
-    public static Priority of(BatchRequest batch) {
+    public static WorkPriority of(BatchRequest batch) {
         KvRequest first = batch.requests().get(0);
         if (isBulk(first)) {
             return LOW;
