@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Which request belongs to which client's operation, while it is under way. A request is known by
@@ -283,28 +284,26 @@ final class Requests {
      */
     private List<Holding> held(Behind behind, StageReached waiting, long until) {
         Optional<Way> holder = behind.batch().flatMap(batch -> known(waiting, batch));
-        List<Holding> held = new ArrayList<>();
+        Holdings held = Holdings.of(List.of());
         if (holder.isPresent()) {
             for (StageReached mark : holder.get().critical(until)) {
-                add(held, holder.get().client(), mark);
+                held = mark.stage() == ReplicaStage.LATCH_FREED
+                        ? withWait(held, (Holdings) mark.about(), waiting.atNanos())
+                        : held.plus(new Holding(holder.get().client(), mark));
             }
         }
-        int past = 0;
-        while (past + 1 < held.size() && held.get(past + 1).mark().atNanos() <= waiting.atNanos()) {
-            past++;
-        }
-        return List.copyOf(held.subList(past, held.size()));
+        return held.since(waiting.atNanos());
     }
 
-    private static void add(List<Holding> held, String client, StageReached mark) {
-        if (mark.stage() == ReplicaStage.LATCH_FREED) {
-            held.remove(held.size() - 1);
-            for (Object before : (List<?>) mark.about()) {
-                held.add((Holding) before);
-            }
-        } else {
-            held.add(new Holding(client, mark));
+    /** Replaces the last holding, a wait, by what it waited for. */
+    private static Holdings withWait(Holdings held, Holdings awaited, long sinceNanos) {
+        List<Holding> before = held.subList(0, held.size() - 1);
+        if (!awaited.isEmpty()
+                && awaited.get(0).mark().atNanos() <= sinceNanos
+                && before.stream().allMatch(one -> one.mark().atNanos() <= sinceNanos)) {
+            return awaited;
         }
+        return Holdings.of(Stream.concat(before.stream(), awaited.stream()).toList());
     }
 
     // ------------------------------------------------------------------ operations

@@ -14,6 +14,8 @@ public interface Cores {
     enum Lane {
         /** First in, first out, ahead of the gate's work. */
         DIRECT,
+        /** Through the gate, behind the work that the same account has already begun. */
+        GATED_NEW,
         /** Through the gate. */
         GATED,
         /** Through the gate, ahead of the same account's other work. */

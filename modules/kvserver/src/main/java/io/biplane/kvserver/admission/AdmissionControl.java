@@ -77,7 +77,7 @@ public final class AdmissionControl implements Cores.Gate {
             return true;
         }
         waitingBatches++;
-        add(account, priority, true, cores.turn(admitted));
+        add(account, priority, WorkQueue.Kind.BATCH, cores.turn(admitted));
         return false;
     }
 
@@ -109,13 +109,23 @@ public final class AdmissionControl implements Cores.Gate {
             return false;
         }
         waitingTasks++;
-        add(account, lane == Cores.Lane.GATED_FIRST ? WorkPriority.HIGH : WorkPriority.NORMAL, false, turn);
+        add(
+                account,
+                lane == Cores.Lane.GATED_FIRST ? WorkPriority.HIGH : WorkPriority.NORMAL,
+                lane == Cores.Lane.GATED_NEW ? WorkQueue.Kind.START : WorkQueue.Kind.TASK,
+                turn);
         return true;
     }
 
-    private void add(CpuAccount account, WorkPriority priority, boolean isBatch, Runnable turn) {
+    private void add(
+            CpuAccount account, WorkPriority priority, WorkQueue.Kind kind, Runnable turn) {
         long nowNanos = services.monotonicNanos();
-        queue.add(account, priority, isBatch, new Held(turn, isBatch, nowNanos), nowNanos);
+        queue.add(
+                account,
+                priority,
+                kind,
+                new Held(turn, kind == WorkQueue.Kind.BATCH, nowNanos),
+                nowNanos);
         measureQueues();
     }
 

@@ -21,7 +21,7 @@ final class PriorityLine<T> {
             return order != 0 ? order < 0 : sinceNanos < other.sinceNanos;
         }
 
-        private WorkPriority priorityAt(long nowNanos) {
+        WorkPriority priorityAt(long nowNanos) {
             return priority == WorkPriority.LOW && nowNanos - sinceNanos >= PROMOTION_NANOS
                     ? WorkPriority.NORMAL
                     : priority;
@@ -29,8 +29,9 @@ final class PriorityLine<T> {
     }
 
     /** By the priority's ordinal. */
-    private final List<ArrayDeque<Entry<T>>> lines =
-            Stream.of(WorkPriority.values()).map(any -> new ArrayDeque<Entry<T>>()).toList();
+    private final List<ArrayDeque<Entry<T>>> lines = Stream.of(WorkPriority.values())
+            .map(any -> new ArrayDeque<Entry<T>>())
+            .toList();
 
     private int size;
 

@@ -2,17 +2,21 @@ package io.biplane.kvserver.admission;
 
 import io.biplane.kernel.host.CpuAccount;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
  * The work that waits for admission, ordered by tenant share, then priority, then arrival. The
  * tenant that has had the least CPU time goes first, as in start-time fair queueing. A poll is
  * linear in the number of waiting tenants, and independent of the number of entries.
+ *
+ * <p>Work for a transaction that has begun arrived with that transaction, so it goes before the
+ * start of a new one. Otherwise each step of a statement would wait out the whole queue, holding
+ * its locks.
  */
 final class WorkQueue<T> {
     /**
@@ -24,10 +28,26 @@ final class WorkQueue<T> {
     /** Raft can keep a tenant above its share. It still gets a turn this often. Our choice. */
     static final long STARVED_NANOS = 1_000_000_000L;
 
+    /**
+     * So many turns in a row may overtake a start, so that a long query starves none. Our choice.
+     */
+    static final int OVERTAKING_TURNS_MAX = 8;
+
+    enum Kind {
+        /** A KV batch, which needs a slot. */
+        BATCH,
+        /** A task of a SQL actor that is at work. */
+        TASK,
+        /** A task of an idle session. */
+        START
+    }
+
     private static final class Tenant<T> {
         private final CpuAccount account;
         private final PriorityLine<T> withSlot = new PriorityLine<>();
         private final PriorityLine<T> withoutSlot = new PriorityLine<>();
+        private final ArrayDeque<T> starts = new ArrayDeque<>();
+        private int overtakingTurns;
         /** The part of the account's time that does not count. */
         private long forgottenNanos;
 
@@ -41,8 +61,15 @@ final class WorkQueue<T> {
             return account.busyNanos() - forgottenNanos;
         }
 
+        boolean startsBefore(WorkPriority begun) {
+            return !starts.isEmpty()
+                    && (begun == WorkPriority.LOW
+                            || (begun == WorkPriority.NORMAL
+                                    && overtakingTurns >= OVERTAKING_TURNS_MAX));
+        }
+
         boolean isEmpty() {
-            return withSlot.isEmpty() && withoutSlot.isEmpty();
+            return withSlot.isEmpty() && withoutSlot.isEmpty() && starts.isEmpty();
         }
     }
 
@@ -51,7 +78,7 @@ final class WorkQueue<T> {
     /** The time used by the tenant that was last served in its turn; it never falls. */
     private long levelNanos;
 
-    void add(CpuAccount account, WorkPriority priority, boolean needsSlot, T work, long nowNanos) {
+    void add(CpuAccount account, WorkPriority priority, Kind kind, T work, long nowNanos) {
         Tenant<T> tenant = tenants.computeIfAbsent(account, Tenant::new);
         if (tenant.isEmpty()) {
             long lead = tenant.usedNanos() - levelNanos;
@@ -59,7 +86,11 @@ final class WorkQueue<T> {
             tenant.servedAtNanos = nowNanos;
             waiting.add(tenant);
         }
-        (needsSlot ? tenant.withSlot : tenant.withoutSlot).add(work, priority, nowNanos);
+        switch (kind) {
+            case BATCH -> tenant.withSlot.add(work, priority, nowNanos);
+            case TASK -> tenant.withoutSlot.add(work, priority, nowNanos);
+            case START -> tenant.starts.add(work);
+        }
     }
 
     /** Removes the next work. Without a free slot, work that needs one is passed over. */
@@ -67,7 +98,7 @@ final class WorkQueue<T> {
         Tenant<T> next = null;
         Tenant<T> starved = null;
         for (Tenant<T> tenant : waiting) {
-            if (hasSlot || !tenant.withoutSlot.isEmpty()) {
+            if (hasSlot || !tenant.withoutSlot.isEmpty() || !tenant.starts.isEmpty()) {
                 if (next == null || tenant.usedNanos() < next.usedNanos()) {
                     next = tenant;
                 }
@@ -88,13 +119,21 @@ final class WorkQueue<T> {
         PriorityLine.Entry<T> slotted = hasSlot ? tenant.withSlot.peek(nowNanos) : null;
         PriorityLine.Entry<T> other = tenant.withoutSlot.peek(nowNanos);
         boolean isOther = other != null && (slotted == null || other.precedes(slotted, nowNanos));
-        PriorityLine.Entry<T> taken = Objects.requireNonNull(isOther ? other : slotted);
-        (isOther ? tenant.withoutSlot : tenant.withSlot).remove(taken);
+        PriorityLine.Entry<T> begun = isOther ? other : slotted;
+        T taken;
+        if (begun == null || tenant.startsBefore(begun.priorityAt(nowNanos))) {
+            taken = tenant.starts.remove();
+            tenant.overtakingTurns = 0;
+        } else {
+            (isOther ? tenant.withoutSlot : tenant.withSlot).remove(begun);
+            taken = begun.work();
+            tenant.overtakingTurns = tenant.starts.isEmpty() ? 0 : tenant.overtakingTurns + 1;
+        }
         tenant.servedAtNanos = nowNanos;
         if (tenant.isEmpty()) {
             waiting.remove(tenant);
         }
-        return taken.work();
+        return taken;
     }
 
     boolean isEmpty() {

@@ -6,9 +6,10 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -52,7 +53,7 @@ public final class Latches {
     private final SpanIndex writers = new SpanIndex();
 
     /** By ticket, which grows with time of arrival: latches held or waited for. */
-    private final TreeMap<Long, Held> queue = new TreeMap<>();
+    private final Map<Long, Held> queue = new LinkedHashMap<>();
 
     private long nextTicket = 1;
 

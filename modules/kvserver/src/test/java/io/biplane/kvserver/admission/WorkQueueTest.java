@@ -21,11 +21,11 @@ class WorkQueueTest {
 
     @Test
     void the_order_is_share_then_priority_then_arrival() {
-        queue.add(noisy, WorkPriority.LOW, true, "low", 0);
-        queue.add(noisy, WorkPriority.NORMAL, false, "first", 1);
-        queue.add(noisy, WorkPriority.NORMAL, true, "second", 2);
-        queue.add(noisy, WorkPriority.HIGH, true, "high", 3);
-        queue.add(quiet, WorkPriority.LOW, true, "quiet", 4);
+        queue.add(noisy, WorkPriority.LOW, WorkQueue.Kind.BATCH, "low", 0);
+        queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.TASK, "first", 1);
+        queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.BATCH, "second", 2);
+        queue.add(noisy, WorkPriority.HIGH, WorkQueue.Kind.BATCH, "high", 3);
+        queue.add(quiet, WorkPriority.LOW, WorkQueue.Kind.BATCH, "quiet", 4);
         noisy.addBusy(MILLI);
         assertThat(List.of(next(5), next(5), next(5), next(5), next(5)))
                 .containsExactly("quiet", "high", "first", "second", "low");
@@ -36,8 +36,8 @@ class WorkQueueTest {
     void tenants_get_equal_time_whatever_their_costs_and_their_past() {
         noisy.addBusy(60_000 * MILLI);
         for (int i = 0; i < 1_000; i++) {
-            queue.add(noisy, WorkPriority.NORMAL, true, "noisy", 0);
-            queue.add(quiet, WorkPriority.NORMAL, true, "quiet", 0);
+            queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.BATCH, "noisy", 0);
+            queue.add(quiet, WorkPriority.NORMAL, WorkQueue.Kind.BATCH, "quiet", 0);
         }
         for (int i = 0; i < 500; i++) {
             boolean isNoisy = next(0).equals("noisy");
@@ -47,9 +47,23 @@ class WorkQueueTest {
     }
 
     @Test
+    void work_that_has_begun_overtakes_a_start_but_not_for_ever() {
+        queue.add(noisy, WorkPriority.LOW, WorkQueue.Kind.BATCH, "low", 0);
+        queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.START, "first", 0);
+        queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.START, "second", 0);
+        for (int i = 0; i < WorkQueue.OVERTAKING_TURNS_MAX; i++) {
+            queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.TASK, "begun", 1);
+            assertThat(next(1)).isEqualTo("begun");
+        }
+        queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.TASK, "begun", 1);
+        assertThat(List.of(next(1), next(1), next(1), next(1)))
+                .containsExactly("first", "begun", "second", "low");
+    }
+
+    @Test
     void without_a_slot_only_tasks_pass() {
-        queue.add(noisy, WorkPriority.HIGH, true, "batch", 0);
-        queue.add(noisy, WorkPriority.NORMAL, false, "task", 1);
+        queue.add(noisy, WorkPriority.HIGH, WorkQueue.Kind.BATCH, "batch", 0);
+        queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.TASK, "task", 1);
         assertThat(queue.poll(false, 2)).contains("task");
         assertThat(queue.poll(false, 2)).isEmpty();
         assertThat(next(2)).isEqualTo("batch");
@@ -58,10 +72,10 @@ class WorkQueueTest {
     @Test
     void neither_low_priority_nor_a_tenant_above_its_share_starves() {
         long later = PriorityLine.PROMOTION_NANOS;
-        queue.add(noisy, WorkPriority.LOW, true, "low", 0);
-        queue.add(noisy, WorkPriority.NORMAL, true, "normal", later);
+        queue.add(noisy, WorkPriority.LOW, WorkQueue.Kind.BATCH, "low", 0);
+        queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.BATCH, "normal", later);
         noisy.addBusy(500 * MILLI);
-        queue.add(quiet, WorkPriority.NORMAL, true, "quiet", later);
+        queue.add(quiet, WorkPriority.NORMAL, WorkQueue.Kind.BATCH, "quiet", later);
         assertThat(List.of(next(later), next(later), next(later)))
                 .containsExactly("low", "quiet", "normal");
     }

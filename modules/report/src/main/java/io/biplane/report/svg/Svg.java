@@ -20,10 +20,12 @@ public final class Svg {
     static final double LETTERS = 12;
 
     private final StringBuilder text = new StringBuilder(16_384);
-    /** Height of a row of {@link #labelsByRow}. */
+    /** Height of a row of {@link #labelsByCell}. */
     private static final double ROW = 32;
+
+    private static final double COLUMN = 512;
     /** Room that labels take, by the rows of the picture that they touch. */
-    private final Map<Integer, List<Box>> labelsByRow = new TreeMap<>();
+    private final Map<Long, List<Box>> labelsByCell = new TreeMap<>();
 
     /** A relative path, its parts divided by slashes, as the value of an {@code href}. */
     public static String href(String path) {
@@ -78,13 +80,27 @@ public final class Svg {
     /** Writes a label whose base line is at {@code y}. */
     public Svg label(double x, double y, String words, Lettering lettering) {
         Box box = lettering.box(x, y, words);
-        for (int row = row(box.top()); row <= row(box.bottom()); row++) {
-            labelsByRow.computeIfAbsent(row, number -> new ArrayList<>()).add(box);
+        for (long cell : cells(box)) {
+            labelsByCell.computeIfAbsent(cell, number -> new ArrayList<>()).add(box);
         }
         text.append("<text x=\"").append(number(x)).append("\" y=\"").append(number(y));
         text.append('"').append(lettering.attributes());
         text.append('>').append(escape(words)).append("</text>\n");
         return this;
+    }
+
+    /** The cells of a grid that a box touches. */
+    private static List<Long> cells(Box box) {
+        List<Long> cells = new ArrayList<>();
+        for (long row = row(box.top()); row <= row(box.bottom()); row++) {
+            long last = (long) StrictMath.floor(box.right() / COLUMN);
+            for (long column = (long) StrictMath.floor(box.left() / COLUMN);
+                    column <= last;
+                    column++) {
+                cells.add((row << 32) + column);
+            }
+        }
+        return cells;
     }
 
     private static int row(double y) {
@@ -94,8 +110,8 @@ public final class Svg {
     /** Writes a label unless it would lie on another; the result is whether it was written. */
     public boolean labelWhereFree(double x, double y, String words, Lettering lettering) {
         Box box = lettering.box(x, y, words);
-        for (int row = row(box.top()); row <= row(box.bottom()); row++) {
-            if (labelsByRow.getOrDefault(row, List.of()).stream().anyMatch(box::overlaps)) {
+        for (long cell : cells(box)) {
+            if (labelsByCell.getOrDefault(cell, List.of()).stream().anyMatch(box::overlaps)) {
                 return false;
             }
         }

@@ -183,7 +183,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     }
 
     private void begin() {
-        setup.kv().runActorAs(services(), Cores.Lane.GATED);
+        setup.kv().runActorAs(services(), Cores.Lane.GATED_NEW);
         services().charge(setup.costs().login().connectNanos());
         services().emit(new SqlServerChange.SessionOpened(setup.server().name(), client.name()));
         log.onConnected();
@@ -278,6 +278,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                         () -> client.name() + ": a draining session ends itself in a transaction");
                 return onEnd(new SessionProtocol.End(SHUTDOWN, "server is shutting down"));
             } else {
+                setup.kv()
+                        .runActorAs(services(), isAtRest ? Cores.Lane.GATED_NEW : Cores.Lane.GATED);
                 return this;
             }
         }

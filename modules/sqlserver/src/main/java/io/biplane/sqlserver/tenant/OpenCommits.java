@@ -3,8 +3,7 @@ package io.biplane.sqlserver.tenant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -14,7 +13,8 @@ import java.util.SortedMap;
  */
 final class OpenCommits {
     private final TenantServerSetup.Storage storage;
-    private final List<Commit> commits = new ArrayList<>();
+    private final Map<Long, Commit> commits = new LinkedHashMap<>();
+    private long added;
 
     private record Commit(Timestamp deadline, SortedMap<Key, Long> versions) {}
 
@@ -27,15 +27,15 @@ final class OpenCommits {
      * @return to be run when its outcome is known
      */
     Runnable add(Timestamp deadline, SortedMap<Key, Long> versions) {
-        Commit commit = new Commit(deadline, versions);
-        commits.add(commit);
-        return () -> commits.removeIf(each -> each == commit);
+        long number = added++;
+        commits.put(number, new Commit(deadline, versions));
+        return () -> commits.remove(number);
     }
 
     /** Forgets those whose deadline has passed on every clock. */
     void expire() {
         long overNanos = storage.clock().peek().wallNanos() - storage.maxOffsetNanos();
-        commits.removeIf(commit -> commit.deadline().wallNanos() < overNanos);
+        commits.values().removeIf(commit -> commit.deadline().wallNanos() < overNanos);
     }
 
     /** Whether none can take effect any more. */
@@ -46,7 +46,7 @@ final class OpenCommits {
 
     /** What is written to a table that is gone harms nobody: its id is never used again. */
     boolean hasOneOlderThan(SortedMap<Key, Long> newest) {
-        for (Commit commit : commits) {
+        for (Commit commit : commits.values()) {
             for (Map.Entry<Key, Long> used : commit.versions().entrySet()) {
                 if (newest.getOrDefault(used.getKey(), used.getValue()) > used.getValue()) {
                     return true;

@@ -234,7 +234,8 @@ final class ExpectBinder {
             return;
         }
         List<String> choices = List.of(label.split(",(?=[^,=]+=)"));
-        long keys = choices.stream().map(choice -> choice.split("=")[0]).distinct().count();
+        long keys =
+                choices.stream().map(choice -> choice.split("=")[0]).distinct().count();
         if (keys > 1 && keys == choices.size()) {
             choices.forEach(choice -> checkVariant(choice, position));
             return;
