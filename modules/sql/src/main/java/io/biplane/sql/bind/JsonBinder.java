@@ -9,7 +9,6 @@ import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.typing.Coercion;
 
 import org.jspecify.annotations.NullMarked;
@@ -68,7 +67,7 @@ final class JsonBinder {
     private Scalar key(Expr expr) {
         Scalar key = exprs.bind(expr);
         Kind kind = key.type().kind();
-        if (kind == JsonbKind.JSONB
+        if (kind == JsonFunctions.JSONB.kind()
                 || RowFunctions.isRow(kind)
                 || kind.element().isPresent()) {
             throw new SqlException(
@@ -94,7 +93,7 @@ final class JsonBinder {
     /** A literal or placeholder without a type is text. */
     Scalar json(Scalar value, int position) {
         Kind kind = value.type().kind();
-        if (kind == JsonbKind.JSONB) {
+        if (kind == JsonFunctions.JSONB.kind()) {
             return value;
         }
         Scalar typed = kind == Kind.UNKNOWN || kind.isNamed() && kind.element().isEmpty()

@@ -4,7 +4,6 @@ import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.types.Null;
-import io.biplane.sql.types.SecondsKind;
 import io.biplane.sql.types.SqlType;
 
 import java.util.Collections;
@@ -132,7 +131,7 @@ final class InformationRows {
                 isDecimal && type.width() > 0 ? type.width() : facts.precision(),
                 facts.radix(),
                 isDecimal && type.width() > 0 ? type.scale() : facts.scale(),
-                type.kind() instanceof SecondsKind && type.width() > 0
+                facts.timePrecision() != Null.NULL && type.width() > 0
                         ? (Object) (long) type.modifier()
                         : facts.timePrecision(),
                 hasCollation ? database(catalog) : Null.NULL,

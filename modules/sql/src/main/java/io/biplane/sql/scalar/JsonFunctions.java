@@ -3,7 +3,7 @@ package io.biplane.sql.scalar;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.json.JsonValues;
-import io.biplane.sql.types.json.JsonbKind;
+import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextStyle;
 
 import org.jspecify.annotations.NullMarked;
@@ -14,7 +14,7 @@ import java.util.List;
 /** The functions of JSONB. JSON is another name for that type, and so each has two names. */
 @NullMarked
 public final class JsonFunctions {
-    private static final SqlType JSONB = SqlType.of(JsonbKind.JSONB);
+    public static final SqlType JSONB = SqlType.of(Types.named("jsonb").orElseThrow());
 
     /** Takes any number of JSONB values. */
     public static final Function BUILD_ARRAY = Function.lenient(
@@ -40,7 +40,7 @@ public final class JsonFunctions {
 
     /** Those with fixed parameters. */
     static List<Function> all() {
-        List<Kind> one = List.of(JsonbKind.JSONB);
+        List<Kind> one = List.of(JSONB.kind());
         List<Function> all = new ArrayList<>();
         for (String type : List.of("json", "jsonb")) {
             all.add(Function.strict(

@@ -8,12 +8,9 @@ import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TimeZones;
-import io.biplane.sql.types.time.DateKind;
 import io.biplane.sql.types.time.Extraction;
 import io.biplane.sql.types.time.Interval;
-import io.biplane.sql.types.time.IntervalKind;
 import io.biplane.sql.types.time.TimeField;
-import io.biplane.sql.types.time.TimeKind;
 import io.biplane.sql.types.time.TimePattern;
 import io.biplane.sql.types.time.Timestamps;
 import io.biplane.sql.types.time.Truncation;
@@ -33,7 +30,9 @@ import java.util.function.UnaryOperator;
  */
 @NullMarked
 final class TimeFunctions {
-    private static final Kind INTERVAL = IntervalKind.INTERVAL;
+    private static final Kind INTERVAL = Types.named("interval").orElseThrow();
+    private static final Kind DATE = Types.named("date").orElseThrow();
+    private static final Kind TIME = Types.named("time").orElseThrow();
 
     /** A body that is told the zone in which its timestamps are looked at. */
     private interface InZone {
@@ -47,8 +46,7 @@ final class TimeFunctions {
     static List<Function> all() {
         TimeFunctions functions = new TimeFunctions();
         List.of(Kind.TIMESTAMPTZ, Kind.TIMESTAMP).forEach(functions::ofTimestamps);
-        List.of(Kind.TIMESTAMPTZ, Kind.TIMESTAMP, DateKind.DATE, TimeKind.TIME, INTERVAL)
-                .forEach(functions::extract);
+        List.of(Kind.TIMESTAMPTZ, Kind.TIMESTAMP, DATE, TIME, INTERVAL).forEach(functions::extract);
         functions.others();
         return functions.all;
     }
@@ -85,7 +83,7 @@ final class TimeFunctions {
         List<Kind> kinds = List.of(Kind.STRING, kind);
         add("extract", Kind.DECIMAL, kinds, (a, zone) -> Extraction.of(field(a), kind, a[1], zone));
         // As in PostgreSQL, date_part takes a DATE as the TIMESTAMP of its midnight.
-        Kind seenAs = kind == DateKind.DATE ? Kind.TIMESTAMP : kind;
+        Kind seenAs = kind == DATE ? Kind.TIMESTAMP : kind;
         UnaryOperator<Object> seen =
                 Types.conversion(kind, seenAs).orElseThrow().function();
         add("date_part", Kind.FLOAT8, kinds, (a, zone) -> {

@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** TIMESTAMP and TIMESTAMPTZ: microseconds since 2000-01-01. The only zone shown is UTC. */
-final class TimestampKind extends SecondsKind {
+final class TimestampKind extends Kind.OfMicros {
     private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final String standardName;

@@ -10,7 +10,6 @@ import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
-import io.biplane.sql.types.SecondsKind;
 import io.biplane.sql.types.TimestampText;
 
 import java.time.LocalTime;
@@ -20,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** TIME: microseconds since midnight, 24:00 included. */
-public final class TimeKind extends SecondsKind {
+public final class TimeKind extends Kind.OfMicros {
     public static final TimeKind TIME = new TimeKind();
 
     /** A zone behind the time is allowed and left out. */
