@@ -341,6 +341,11 @@
         <compiler.generated>${project.build.directory}/unlinted</compiler.generated>
       </properties>
     </profile>
+    <!-- Adds the console's browser tests, which need chromium and chromedriver on the PATH. -->
+    <profile>
+      <id>ui</id>
+      <modules><module>modules/ui</module></modules>
+    </profile>
     <profile>
       <id>thorough</id>
       <properties><surefire.excludedGroups>nightly</surefire.excludedGroups></properties>

@@ -9,8 +9,12 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.client.ClientConfig;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.OperationListener;
+import io.biplane.testbed.client.Pending;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.observe.RunRecorder;
 
 import java.util.List;
@@ -33,6 +37,8 @@ public final class LiveRun implements AutoCloseable {
     private final TargetResolver targets;
     private final VerbExecutor executor;
     private long zeroNanos;
+    private boolean hasStarted;
+    private OperationListener operations = OperationListener.NONE;
 
     /**
      * The world of a scenario, with nothing booted.
@@ -42,7 +48,7 @@ public final class LiveRun implements AutoCloseable {
     public LiveRun(Scenario scenario, RunObserver observer) {
         this.scenario = scenario;
         this.observer = observer;
-        this.world = new World(new World.Plan(scenario, false), OperationListener.NONE, made -> {});
+        this.world = new World(new World.Plan(scenario, false), new Operations(), made -> {});
         this.recorder = new RunRecorder(
                 List.of(),
                 scenario.environment().disk().sync().toString(),
@@ -60,6 +66,34 @@ public final class LiveRun implements AutoCloseable {
 
     public Simulation simulation() {
         return world.simulation();
+    }
+
+    /** The simulated clients. */
+    public Loads loads() {
+        return world.loads();
+    }
+
+    /** Adds a listener to the operations of all loads. */
+    public void onOperation(OperationListener listener) {
+        operations = operations.andThen(listener);
+    }
+
+    /** Passes operations to the listeners, which are added after the world is made. */
+    private final class Operations implements OperationListener {
+        @Override
+        public void begins(ClientConfig client, Pending pending) {
+            operations.begins(client, pending);
+        }
+
+        @Override
+        public void ended(
+                ClientConfig client,
+                Pending pending,
+                long atNanos,
+                Samples.Outcome outcome,
+                Entry entry) {
+            operations.ended(client, pending, atNanos, outcome, entry);
+        }
     }
 
     public SimClusters clusters() {
@@ -82,6 +116,7 @@ public final class LiveRun implements AutoCloseable {
     /** Starts loads and timeline: now is their zero. */
     public void start() {
         zeroNanos = simulation().nowNanos();
+        hasStarted = true;
         boolean waits = scenario.timeline().stream()
                 .anyMatch(step -> step.trigger() instanceof StepTrigger.When);
         if (waits) {
@@ -132,6 +167,16 @@ public final class LiveRun implements AutoCloseable {
     /** When the loads and the timeline began, in simulation time. */
     public long zeroNanos() {
         return zeroNanos;
+    }
+
+    /** Whether the set-up is over and {@link #start} was called. */
+    public boolean hasStarted() {
+        return hasStarted;
+    }
+
+    /** Virtual time since the zero; 0 during the set-up. */
+    public long sinceZeroNanos() {
+        return hasStarted ? simulation().nowNanos() - zeroNanos : 0;
     }
 
     /** Ends all processes. */

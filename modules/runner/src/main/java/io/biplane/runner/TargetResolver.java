@@ -8,6 +8,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.runner.step.Spares;
 import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.model.Scenario;
@@ -21,6 +22,7 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,7 +161,7 @@ final class TargetResolver {
                     case ANY_NODE -> group.cluster().isEmpty() ? DRAWN : DRAWN_IN_CLUSTER;
                     case ANY_MINORITY -> MINORITY;
                     case OTHERS -> REST;
-                    case ALL_NODES, LIVENESS_QUORUM -> NONE;
+                    case ALL_NODES, LIVENESS_QUORUM, SYSTEM_QUORUM -> NONE;
                 };
             }
             return target instanceof Target.OfRange range
@@ -365,6 +367,7 @@ final class TargetResolver {
                                 .flatMap(cluster -> minority(cluster, others, draw).stream())
                                 .toList();
             case LIVENESS_QUORUM -> livenessQuorum(clusters.named(group.cluster()));
+            case SYSTEM_QUORUM -> systemQuorum(clusters.named(group.cluster()));
         };
     }
 
@@ -458,6 +461,23 @@ final class TargetResolver {
                 .flatMap(node -> cluster.nodeOf(node).stream())
                 .map(SimNode::name)
                 .limit((voters(range).count() + 1) / 2)
+                .toList();
+    }
+
+    /** Prefers the voters that hold the fewest replicas of other virtual clusters. */
+    private static List<String> systemQuorum(SimCluster cluster) {
+        RangeDescriptor range = cluster.systemTablesRange();
+        List<NodeId> left = new ArrayList<>(voters(range).toList());
+        int count = (left.size() + 1) / 2;
+        List<RangeDescriptor> applications = cluster.ranges().stream()
+                .filter(other -> !TenantKeys.owner(other.span().start()).isSystem())
+                .toList();
+        left.sort(Comparator.comparingLong(
+                node -> applications.stream().filter(other -> other.isOn(node)).count()));
+        return left.stream()
+                .flatMap(node -> cluster.nodeOf(node).stream())
+                .map(SimNode::name)
+                .limit(count)
                 .toList();
     }
 

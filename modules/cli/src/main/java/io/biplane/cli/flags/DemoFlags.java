@@ -122,6 +122,13 @@ public final class DemoFlags {
     private int httpPort;
 
     @Option(
+            names = "--console-port",
+            paramLabel = "N",
+            description = "Port of the web console, which stays open when nodes are down. If it is"
+                    + " in use, the next free port is taken. Default: the port below --http-port.")
+    private Optional<Integer> consolePort = Optional.empty();
+
+    @Option(
             names = "--listening-url-file",
             paramLabel = "FILE",
             description = "Write the connection URL to this file once clients can connect.")
@@ -202,6 +209,7 @@ public final class DemoFlags {
         // The load balancer's port lies before the first node's.
         checkPort("--sql-port", sqlPort, 2);
         checkPort("--http-port", httpPort, 1);
+        consolePort.ifPresent(port -> checkPort("--console-port", port, 1));
         standbySqlPort.ifPresent(port -> checkPort("--standby-sql-port", port, 2));
         standbyHttpPort.ifPresent(port -> checkPort("--standby-http-port", port, 1));
         checkClusters();
@@ -226,7 +234,12 @@ public final class DemoFlags {
                         release,
                         standby,
                         new DemoRequest.Restrictions(enforcesCapabilities, isLimitedToOne)),
-                new Access(host, ports, password(environment), files(environment)),
+                new Access(
+                        host,
+                        ports,
+                        consolePort.orElse(Math.max(1, httpPort - 1)),
+                        password(environment),
+                        files(environment)),
                 statements,
                 recording);
     }

@@ -73,7 +73,7 @@ final class LiveCommand implements AutoCloseable {
         }
 
         synchronized String httpPort() {
-            Matcher address = Pattern.compile("http://127.0.0.1:(\\d+)").matcher(text);
+            Matcher address = Pattern.compile("http://127.0.0.1:(\\d+)/_status").matcher(text);
             assertThat(address.find(text.lastIndexOf("# Welcome"))).isTrue();
             return address.group(1);
         }

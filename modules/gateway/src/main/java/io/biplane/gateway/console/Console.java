@@ -1,6 +1,7 @@
 package io.biplane.gateway.console;
 
 import io.biplane.gateway.console.ConsoleCommand.Answer;
+import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.LiveRun;
 import io.biplane.scenario.language.StepReader;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Carries out the lines a person types beside the clients' sockets: commands that begin with a
@@ -23,6 +25,9 @@ public final class Console {
     /** Is submitted in place of a command whose password could not be replaced by its verifier. */
     public static final String ESCAPED_PASSWORD = "\\fault (a step with a password and escapes)";
 
+    /** Matches a line that has a statement for a named virtual cluster, up to the statement. */
+    public static final Pattern TARGETED = Pattern.compile("\\s*\\\\vc\\s+in\\s+\\S+\\s+");
+
     private final Simulation simulation;
     private final Map<String, ConsoleCommand> commands = new LinkedHashMap<>();
     private final Statement statement;
@@ -33,12 +38,14 @@ public final class Console {
      *
      * @param home virtual cluster in which statements are carried out at first
      */
-    public Console(LiveRun run, StepReader steps, Tempo tempo, String home) {
+    public Console(SessionWatch watch, StepReader steps, Tempo tempo, String home) {
+        LiveRun run = watch.run();
         this.simulation = run.simulation();
         this.statement = new Statement(run.clusters(), home);
         add(new TimeCommand(run, tempo));
         add(new FaultCommand(run, steps));
         add(new VirtualClusterCommand(statement));
+        add(new LoadCommand(watch, statement));
         add(new DemoCommands(run, steps, statement, new NodeOperations(simulation, this::news)));
         simulation.inbox().onInput(CHANNEL, line -> perform((String) line));
     }
@@ -60,7 +67,11 @@ public final class Console {
     /** One line for each way to use a command. */
     public static List<String> help() {
         return List.of(
-                TimeCommand.HELP, FaultCommand.HELP, DemoCommands.HELP, VirtualClusterCommand.HELP);
+                TimeCommand.HELP,
+                FaultCommand.HELP,
+                DemoCommands.HELP,
+                VirtualClusterCommand.HELP,
+                LoadCommand.HELP);
     }
 
     private void perform(String line) {

@@ -51,6 +51,11 @@ final class Statement {
         return found;
     }
 
+    /** Where statements go, within the current cluster. */
+    String virtualCluster() {
+        return virtualCluster;
+    }
+
     /** Has later statements carried out elsewhere. */
     void use(SimCluster in, String other) {
         cluster = in;

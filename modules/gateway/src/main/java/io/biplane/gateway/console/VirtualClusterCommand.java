@@ -7,13 +7,18 @@ import java.util.regex.Pattern;
 
 /** {@code \vc}: virtual clusters, by statements of the system virtual cluster. */
 final class VirtualClusterCommand implements ConsoleCommand {
-    static final String HELP = "\\vc ls [CLUSTER] | use NAME | start NAME | stop NAME    virtual"
-            + " clusters; NAME may be CLUSTER.NAME";
+    static final String HELP =
+            "\\vc ls [CLUSTER] | use NAME | in NAME SQL | start NAME | stop NAME    virtual"
+                    + " clusters; NAME may be CLUSTER.NAME";
 
     private static final Pattern LIST = Pattern.compile("(?:ls(?:\\s+(\\S+))?)?");
 
-    private static final Pattern NAMED =
-            Pattern.compile("(use|start|stop)\\s+(?:([^\\s.]+)\\.)?([a-z0-9][a-z0-9-]*)");
+    /** Two groups: the cluster, if it is named, and the virtual cluster. */
+    static final String NAME = "(?:([^\\s.]+)\\.)?([a-z0-9][a-z0-9-]*)";
+
+    private static final Pattern NAMED = Pattern.compile("(use|start|stop)\\s+" + NAME);
+
+    private static final Pattern IN = Pattern.compile("(?s)in\\s+" + NAME + "\\s+(.+)");
 
     private final Statement statement;
 
@@ -30,7 +35,13 @@ final class VirtualClusterCommand implements ConsoleCommand {
     public void perform(String rest, Answer answer) {
         Matcher list = LIST.matcher(rest);
         Matcher named = NAMED.matcher(rest);
-        if (list.matches()) {
+        Matcher in = IN.matcher(rest);
+        if (in.matches()) {
+            statement
+                    .cluster(in.group(1), answer)
+                    .ifPresent(cluster ->
+                            statement.perform(cluster, in.group(2), in.group(3), answer));
+        } else if (list.matches()) {
             statement
                     .cluster(list.group(1), answer)
                     .ifPresent(cluster ->

@@ -51,6 +51,12 @@ final class Banner {
                 + " session (\\record FILE). Time runs at x1 (\\time pause, \\time x10).\n");
         certificate.ifPresent(file -> text.append(
                 "# Certificate: " + file + " (sslmode=verify-full&sslrootcert=FILE checks it)\n"));
+        endpoints
+                .get(0)
+                .web()
+                .ifPresent(web -> web.consolePort()
+                        .ifPresent(
+                                port -> text.append("#\n# Console: " + urls.console(port) + "\n")));
         for (int i = 0; i < endpoints.size(); i++) {
             addCluster(text, i);
         }
@@ -81,8 +87,8 @@ final class Banner {
                     + own.ports().first() + ".\n");
         }
         own.web()
-                .ifPresent(
-                        web -> text.append("# Console: " + urls.console(web.firstPort()) + "\n"));
+                .ifPresent(web -> text.append(
+                        "# Metrics of n1: " + urls.http(web.firstPort()) + "/_status/vars\n"));
         String home = SessionPlan.homeOf(cluster);
         int shown = Math.min(cluster.founders().size(), 3);
         if (!home.equals("system")) {

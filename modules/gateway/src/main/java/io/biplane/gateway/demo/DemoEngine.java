@@ -33,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
@@ -169,6 +170,20 @@ public final class DemoEngine implements LiveEngine {
                     : Optional.empty();
             endpoints.add(new Endpoints(
                     ports, () -> made.map(DemoEngine::await), access.files().sockets(), web));
+        }
+        if (isServing) {
+            // Last, so that it takes no port of a node.
+            Endpoints first = endpoints.get(0);
+            Endpoints.Web web = first.web().orElseThrow();
+            int console = Ports.freeBlock(host, access.consolePort(), 1, reserved);
+            endpoints.set(
+                    0,
+                    new Endpoints(
+                            first.ports(),
+                            first.encryption(),
+                            first.sockets(),
+                            Optional.of(new Endpoints.Web(
+                                    web.firstPort(), web.isSecure(), OptionalInt.of(console)))));
         }
         return endpoints;
     }

@@ -43,9 +43,13 @@ final class Urls {
                 + "&port=" + port + "&options=-ccluster%3D" + virtualCluster;
     }
 
+    String http(int port) {
+        return "http://" + access.host() + ":" + port;
+    }
+
     /** For a browser; lets in who follows it. */
     String console(int port) {
-        return "http://" + access.host() + ":" + port
+        return http(port)
                 + access.password()
                         .map(password -> "/demologin?username=demo&password="
                                 + URLEncoder.encode(password, StandardCharsets.UTF_8))

@@ -1,8 +1,11 @@
 package io.biplane.gateway.http;
 
+import io.biplane.gateway.http.ClusterStatus.VirtualCluster;
+
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,13 +17,16 @@ sealed interface Choice {
     /** Names the virtual cluster in a request of a program. */
     String HEADER = "X-Cockroach-Tenant";
 
+    /** Names it as a SQL client does. */
+    Pattern OPTION = Pattern.compile("(?:^|\\s)(?:-c\\s*|--)cluster=(\\S+)");
+
     /** Names it in those of a browser. */
     String COOKIE = "tenant";
 
     /**
      * This one.
      *
-     * @param isAnother whether the wanted one is not served, so that cookies that may name it are
+     * @param isAnother whether the wanted one is not served, so that the cookie that may name it is
      *     to go
      */
     record Shown(View view, boolean isAnother) implements Choice {}
@@ -28,25 +34,47 @@ sealed interface Choice {
     /** None, and why. */
     record Refused(int code, String reason) implements Choice {}
 
-    /** What a request gets of a cluster. */
+    /** What a request gets of a cluster. An operator who names nothing gets the overview. */
     static Choice of(Request request, Visitor visitor, ClusterStatus status) {
-        if (request.parameter("view").equals("overview")) {
+        Optional<String> wanted = wanted(request).map(name -> within(status, name));
+        boolean namesNothing = wanted.isEmpty() && request.parameter("page").isEmpty();
+        if (request.parameter("view").equals("overview") || namesNothing && visitor.isOperator()) {
             return visitor.isOperator()
-                    ? new Shown(new View(Optional.empty(), visitor), false)
-                    : new Refused(403, "the overview is for administrators of system");
+                    ? new Shown(new View(status, Optional.empty(), visitor), false)
+                    : new Refused(
+                            403,
+                            "The overview shows all virtual clusters, and is for administrators of system.");
         }
-        Optional<String> wanted = wanted(request);
         if (wanted.isEmpty()) {
             return other(visitor, status, false);
         }
-        if (!status.serves(wanted.get())) {
-            return refusal(request, wanted.get())
-                    .<Choice>map(Function.identity())
-                    .orElseGet(() -> other(visitor, status, true));
+        String name = wanted.get();
+        Optional<VirtualCluster> found = status.virtualCluster(name);
+        if (found.filter(VirtualCluster::isOpen).isEmpty()) {
+            return isStrict(request)
+                    ? new Refused(503, unavailable(name, found.isPresent(), visitor))
+                    : other(visitor, status, true);
         }
-        return visitor.maySee(wanted.get())
-                ? new Shown(new View(wanted, visitor), false)
-                : new Refused(403, "your login is none of virtual cluster " + wanted.get());
+        return visitor.maySee(name)
+                ? new Shown(new View(status, found, visitor), false)
+                : new Refused(
+                        403,
+                        "Your login is not valid in the virtual cluster " + name
+                                + ". Each virtual cluster has its own users.");
+    }
+
+    private static String within(ClusterStatus status, String name) {
+        String prefix = status.name() + ".";
+        return name.startsWith(prefix) ? name.substring(prefix.length()) : name;
+    }
+
+    private static String unavailable(String name, boolean exists, Visitor visitor) {
+        if (exists && visitor.maySee(name)) {
+            return "The service of the virtual cluster " + name
+                    + " is not started. An administrator of system starts it with ALTER VIRTUAL CLUSTER "
+                    + name + " START SERVICE SHARED.";
+        }
+        return "No virtual cluster named " + name + " is running. Pick one at the top.";
     }
 
     /** Empty unless a request insists on a virtual cluster that has no server on this node. */
@@ -67,30 +95,38 @@ sealed interface Choice {
                 .orElse(ClusterStatus.SYSTEM);
     }
 
-    private static Optional<String> wanted(Request request) {
+    /** The name in a request; {@code options=-ccluster=NAME} is as good as {@code cluster=NAME}. */
+    static Optional<String> wanted(Request request) {
+        Matcher option = OPTION.matcher(request.parameter("options"));
         return Stream.of(
                         request.parameter("cluster"),
+                        option.find() ? option.group(1) : "",
                         request.header(HEADER),
                         request.cookie(COOKIE))
                 .filter(Predicate.not(String::isEmpty))
                 .findFirst();
     }
 
+    private static boolean isStrict(Request request) {
+        return request.parameter("nofallback").equals("true");
+    }
+
     private static Optional<Refused> refusal(Request request, String unserved) {
-        return request.parameter("nofallback").equals("true")
+        return isStrict(request)
                 ? Optional.of(new Refused(
                         503, "service unavailable for target tenant (" + unserved + ")"))
                 : Optional.empty();
     }
 
-    /** The default target, the system, or what there is for this visitor. */
+    /** The default target, or else what there is for this visitor. */
     private static Choice other(Visitor visitor, ClusterStatus status, boolean isAnother) {
-        return Stream.concat(
-                        Stream.of(status.defaultTarget(), ClusterStatus.SYSTEM),
-                        visitor.pages().stream())
-                .filter(name -> status.serves(name) && visitor.maySee(name))
+        return Stream.concat(Stream.of(status.defaultTarget()), visitor.virtualClusters().stream())
+                .filter(visitor::maySee)
+                .flatMap(name -> status.virtualCluster(name).stream())
+                .filter(VirtualCluster::isOpen)
                 .findFirst()
-                .<Choice>map(name -> new Shown(new View(Optional.of(name), visitor), isAnother))
-                .orElse(new Refused(403, "no virtual cluster that is served has a page for you"));
+                .<Choice>map(
+                        own -> new Shown(new View(status, Optional.of(own), visitor), isAnother))
+                .orElse(new Refused(403, "None of your virtual clusters is running."));
     }
 }

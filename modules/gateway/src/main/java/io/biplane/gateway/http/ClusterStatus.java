@@ -1,6 +1,7 @@
 package io.biplane.gateway.http;
 
 import io.biplane.sqlserver.control.AuthenticationRules;
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.testbed.cluster.NodeStatus;
 
@@ -11,40 +12,24 @@ import java.util.Optional;
 /**
  * A cluster at one moment, as a bystander with all logs in hand knows it. Immutable.
  *
- * @param atNanos virtual time since the session's zero
- * @param isPaused whether virtual time stands still
+ * @param name empty if the session has no other cluster
  * @param defaultTarget virtual cluster of those who do not name one
  * @param virtualClusters by tenant id, {@code system} first
- * @param ranges in key order
  */
 record ClusterStatus(
-        long atNanos,
-        boolean isPaused,
+        String name,
+        boolean isVirtualized,
         String defaultTarget,
-        List<Node> nodes,
-        List<VirtualCluster> virtualClusters,
-        List<Range> ranges) {
+        List<NodeStatus> nodes,
+        List<VirtualCluster> virtualClusters) {
     static final String SYSTEM = "system";
 
     /** Before anything is known. */
-    static final ClusterStatus NONE =
-            new ClusterStatus(0, false, SYSTEM, List.of(), List.of(), List.of());
+    static final ClusterStatus NONE = new ClusterStatus("", false, SYSTEM, List.of(), List.of());
 
     ClusterStatus {
         nodes = List.copyOf(nodes);
         virtualClusters = List.copyOf(virtualClusters);
-        ranges = List.copyOf(ranges);
-    }
-
-    /**
-     * A node.
-     *
-     * @param place region and zone
-     */
-    record Node(NodeStatus status, String place) {
-        String name() {
-            return status.name();
-        }
     }
 
     /**
@@ -57,14 +42,26 @@ record ClusterStatus(
      *     differ while a change spreads
      */
     record VirtualCluster(
-            long id,
-            String name,
+            TenantRecord row,
             Map<String, Integer> sessions,
             Crossings crossings,
             Map<String, UserRecord> users,
             List<String> authenticationRules) {
+        long id() {
+            return row.id().value();
+        }
+
+        String name() {
+            return row.name();
+        }
+
+        /** Whether it has pages: its service is started, even if no SQL server runs. */
+        boolean isOpen() {
+            return isServed() || row.serviceMode().isServed();
+        }
+
         boolean isSystem() {
-            return name.equals(SYSTEM);
+            return row.id().isSystem();
         }
 
         /** Whether it has a SQL server somewhere. */
@@ -95,32 +92,18 @@ record ClusterStatus(
         }
     }
 
-    /**
-     * A range.
-     *
-     * @param start its first key, printed
-     * @param virtualCluster whose data it holds; empty for what belongs to the nodes themselves
-     * @param replicas nodes that have one
-     */
-    record Range(
-            String id,
-            String start,
-            Optional<String> virtualCluster,
-            Optional<String> leaseholder,
-            Optional<String> leader,
-            List<String> replicas) {
-        Range {
-            replicas = List.copyOf(replicas);
-        }
-    }
-
-    /** Whether a virtual cluster of that name has a SQL server somewhere. */
-    boolean serves(String name) {
+    Optional<VirtualCluster> virtualCluster(String named) {
         return virtualClusters.stream()
-                .anyMatch(cluster -> cluster.name().equals(name) && cluster.isServed());
+                .filter(cluster -> cluster.name().equals(named))
+                .findFirst();
     }
 
-    /** Whether it has one on that node. */
+    /** What something in this cluster is called outside it. */
+    String fullName(String own) {
+        return name.isEmpty() ? own : name + "." + own;
+    }
+
+    /** Whether a virtual cluster has a SQL server on that node. */
     boolean serves(String name, String node) {
         return virtualClusters.stream()
                 .anyMatch(cluster ->
@@ -131,33 +114,8 @@ record ClusterStatus(
         return virtualClusters.stream().map(VirtualCluster::name).toList();
     }
 
-    /**
-     * What a page has: the system's nodes and ranges, and no SQL activity; another virtual
-     * cluster's its SQL activity and its ranges, and no node's health. Source:
-     * docs/reference/virtual-clusters.md §8; CockroachDB "DB Console overview".
-     */
-    ClusterStatus seenBy(View view) {
-        if (view.virtualCluster().isEmpty()) {
-            return this;
-        }
-        String name = view.virtualCluster().get();
-        boolean isSystem = name.equals(SYSTEM);
-        return new ClusterStatus(
-                atNanos,
-                isPaused,
-                defaultTarget,
-                isSystem ? nodes : List.of(),
-                virtualClusters.stream()
-                        .filter(cluster -> !isSystem && cluster.name().equals(name))
-                        .toList(),
-                ranges.stream()
-                        .filter(range ->
-                                isSystem || range.virtualCluster().equals(Optional.of(name)))
-                        .toList());
-    }
-
     /** The node of that name. */
-    Optional<Node> node(String name) {
+    Optional<NodeStatus> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
     }
 }

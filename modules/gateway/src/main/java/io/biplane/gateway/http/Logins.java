@@ -5,7 +5,6 @@ import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.record.UserRecord;
 
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -67,7 +66,9 @@ final class Logins {
             // Takes as long for a user that does not exist.
             ScramVerifier verifier = ScramVerifier.parse(credential)
                     .orElseGet(() -> ScramVerifier.ofNobody(cluster.name() + "/" + user));
-            if (cluster.isServed() && verifier.matches(password) && !cluster.rejects(user)) {
+            // An operator must get in to restart a cluster that is down.
+            boolean isOpen = cluster.isServed() || cluster.isSystem();
+            if (isOpen && verifier.matches(password) && !cluster.rejects(user)) {
                 credentials.put(cluster.id(), credential);
             }
         }
@@ -94,7 +95,7 @@ final class Logins {
     /** What the cookie's owner may see now; empty for somebody who has to log in. */
     Optional<Visitor> visitor(String cookie, ClusterStatus status) {
         if (!isSecure) {
-            return Optional.of(Visitor.root(status));
+            return Optional.of(Visitor.operator(UserRecord.ROOT, status));
         }
         Login login;
         synchronized (logins) {
@@ -109,13 +110,10 @@ final class Logins {
             return Optional.empty();
         }
         if (own.stream().anyMatch(login::isOperatorOf)) {
-            return Optional.of(Visitor.root(status));
+            return Optional.of(Visitor.operator(login.user(), status));
         }
-        List<String> pages = new ArrayList<>();
-        own.stream()
-                .filter(cluster -> !cluster.isSystem())
-                .forEach(cluster -> pages.add(cluster.name()));
-        return Optional.of(new Visitor(false, pages));
+        return Optional.of(new Visitor(
+                login.user(), false, own.stream().map(VirtualCluster::name).toList()));
     }
 
     void logOut(String cookie) {

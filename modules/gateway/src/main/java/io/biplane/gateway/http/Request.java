@@ -66,6 +66,11 @@ record Request(String method, String path, Map<String, String> parameters, Heade
         return parameters.getOrDefault(name, "");
     }
 
+    /** A parameter that is a whole number of at least 0; otherwise the default. */
+    long number(String name, long otherwise) {
+        return parameter(name).matches("\\d{1,18}") ? Long.parseLong(parameter(name)) : otherwise;
+    }
+
     String header(String name) {
         return Optional.ofNullable(headers.getFirst(name)).orElse("");
     }

@@ -1,38 +1,31 @@
 package io.biplane.gateway.http;
 
-import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.TraceEvent;
-import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kv.keys.KeyPrinter;
-import io.biplane.kv.keys.Keyspace;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.change.WallReached;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.UsersRead;
 import io.biplane.sqlserver.control.AuthenticationRules;
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
-import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Gathers {@link ClusterStatus} from the trace. It asks no actor and changes nothing. The
- * simulation's thread.
+ * Gathers {@link ClusterStatus} from the trace and the stores. It asks no actor and changes
+ * nothing. The simulation's thread.
  */
 final class StatusWatch {
     private final SimCluster cluster;
-    /** Of all virtual clusters that ever had a server. */
-    private final TreeMap<TenantId, String> names = new TreeMap<>();
+    /** The rows of {@code system.tenants}, as last read from a running replica. */
+    private List<TenantRecord> tenants = List.of();
     /** Open sessions by virtual cluster and host; an entry for each SQL server. */
     private final TreeMap<String, TreeMap<String, Integer>> sessions = new TreeMap<>();
     /** Sessions that were ever opened, likewise. */
@@ -58,14 +51,33 @@ final class StatusWatch {
         static final Directory NONE = new Directory(Long.MIN_VALUE, new TreeMap<>());
     }
 
-    /** @param defaultTarget virtual cluster of those who do not name one, to begin with */
-    StatusWatch(SimCluster cluster, String defaultTarget) {
+    /**
+     * Follows a cluster that is not booted yet.
+     *
+     * @param defaultTarget virtual cluster of those who do not name one, to begin with
+     */
+    static StatusWatch of(SimCluster cluster, String defaultTarget) {
+        StatusWatch watch = new StatusWatch(cluster, defaultTarget);
+        cluster.simulation().trace().onStateChange(event -> {
+            if (cluster.has(event.host())) {
+                watch.onEvent(event);
+            }
+        });
+        cluster.simulation().trace().onMeasurement((host, measurement) -> {
+            if (cluster.has(host)) {
+                watch.onMeasurement(host, measurement);
+            }
+        });
+        return watch;
+    }
+
+    private StatusWatch(SimCluster cluster, String defaultTarget) {
         this.cluster = cluster;
         this.defaultTarget = defaultTarget;
     }
 
     /** Takes a change of state or a fault. */
-    void onEvent(TraceEvent event) {
+    private void onEvent(TraceEvent event) {
         if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
             sessions.values().forEach(byHost -> byHost.remove(fault.host()));
         } else if (event instanceof TraceEvent.StateChanged changed
@@ -75,7 +87,7 @@ final class StatusWatch {
     }
 
     /** Takes what a node has counted. */
-    void onMeasurement(String host, Measurement measurement) {
+    private void onMeasurement(String host, Measurement measurement) {
         if (measurement instanceof WallReached reached) {
             crossings.compute(
                     reached.tenant(),
@@ -95,8 +107,6 @@ final class StatusWatch {
 
     private void onChange(String host, SqlServerChange change) {
         if (change instanceof SqlServerChange.TenantStarted started) {
-            forgetFormer(started.tenant(), started.name());
-            names.put(started.tenant(), started.name());
             of(started.name()).put(host, 0);
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
             of(stopped.name()).remove(host);
@@ -112,46 +122,29 @@ final class StatusWatch {
         }
     }
 
-    /** A name that another virtual cluster had before must not let that one's users in. */
-    private void forgetFormer(TenantId tenant, String name) {
-        names.entrySet()
-                .removeIf(entry ->
-                        entry.getValue().equals(name) && !entry.getKey().equals(tenant));
-    }
-
     private TreeMap<String, Integer> of(String virtualCluster) {
         return sessions.computeIfAbsent(virtualCluster, name -> new TreeMap<>());
     }
 
     /** How it is now. */
-    ClusterStatus status(long zeroNanos, boolean isPaused) {
+    ClusterStatus status() {
+        List<TenantRecord> stored = cluster.storedTables().tenants().toList();
+        tenants = stored.isEmpty() ? tenants : stored;
         return new ClusterStatus(
-                cluster.simulation().nowNanos() - zeroNanos,
-                isPaused,
+                cluster.name(),
+                cluster.config().virtualized(),
                 defaultTarget,
-                cluster.status().stream().map(this::node).toList(),
-                virtualClusters(),
-                cluster.ranges().stream().map(this::range).toList());
+                cluster.status(),
+                tenants.stream().map(this::virtualCluster).toList());
     }
 
-    private ClusterStatus.Node node(NodeStatus status) {
-        return new ClusterStatus.Node(
-                status, cluster.node(status.name()).config().zone());
-    }
-
-    private List<ClusterStatus.VirtualCluster> virtualClusters() {
-        List<ClusterStatus.VirtualCluster> all = new ArrayList<>();
-        for (Map.Entry<TenantId, String> entry : names.entrySet()) {
-            String name = entry.getValue();
-            all.add(new ClusterStatus.VirtualCluster(
-                    entry.getKey().value(),
-                    name,
-                    new TreeMap<>(of(name)),
-                    crossings.getOrDefault(entry.getKey(), ClusterStatus.Crossings.NONE),
-                    users.getOrDefault(entry.getKey(), Directory.NONE).users(),
-                    authenticationRules(entry.getKey(), name)));
-        }
-        return all;
+    private ClusterStatus.VirtualCluster virtualCluster(TenantRecord row) {
+        return new ClusterStatus.VirtualCluster(
+                row,
+                new TreeMap<>(of(row.name())),
+                crossings.getOrDefault(row.id(), ClusterStatus.Crossings.NONE),
+                users.getOrDefault(row.id(), Directory.NONE).users(),
+                authenticationRules(row.id(), row.name()));
     }
 
     /** Of the running SQL servers; while none runs, of all that did. */
@@ -162,32 +155,5 @@ final class StatusWatch {
                 .map(Map.Entry::getValue)
                 .distinct()
                 .toList();
-    }
-
-    private ClusterStatus.Range range(RangeDescriptor range) {
-        return new ClusterStatus.Range(
-                range.id().toString(),
-                KeyPrinter.print(range.span().start()),
-                owner(range),
-                cluster.leaseholder(range.id()).map(cluster::nameOf),
-                cluster.leader(range.id()).map(cluster::nameOf),
-                range.replicas().stream().map(replica -> name(replica.node())).toList());
-    }
-
-    private String name(NodeId node) {
-        return cluster.nameOf(node);
-    }
-
-    /** Whose keys they are; ranges below the system's tables belong to no virtual cluster. */
-    private Optional<String> owner(RangeDescriptor range) {
-        if (Keyspace.SYSTEM_TABLES.contains(range.span().start())) {
-            return Optional.of("system");
-        }
-        return names.entrySet().stream()
-                .filter(entry -> !entry.getKey().isSystem())
-                .filter(entry ->
-                        TenantKeys.span(entry.getKey()).contains(range.span().start()))
-                .map(Map.Entry::getValue)
-                .findFirst();
     }
 }

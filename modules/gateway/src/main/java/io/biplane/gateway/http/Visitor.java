@@ -3,24 +3,24 @@ package io.biplane.gateway.http;
 import java.util.List;
 
 /**
- * What somebody may see, by the virtual clusters that know him. Source:
- * docs/reference/virtual-clusters.md §8: an administrator of the system virtual cluster sees and
- * changes everything; a user of another sees that one's page, and an administrator of it no more.
+ * Somebody who has logged in. Source: docs/reference/virtual-clusters.md §8: an administrator of
+ * the system virtual cluster sees and changes everything; other users pick among the virtual
+ * clusters that know them, and {@link Page} says what they see there.
  *
- * @param isOperator whether he is an administrator of the system virtual cluster
- * @param pages virtual clusters whose pages he may see
+ * @param isOperator whether the user is an administrator of the system virtual cluster
+ * @param virtualClusters those that the user may pick
  */
-record Visitor(boolean isOperator, List<String> pages) {
+record Visitor(String user, boolean isOperator, List<String> virtualClusters) {
     Visitor {
-        pages = List.copyOf(pages);
+        virtualClusters = List.copyOf(virtualClusters);
     }
 
-    /** Everybody at an insecure cluster, where each client is {@code root}. */
-    static Visitor root(ClusterStatus status) {
-        return new Visitor(true, status.names());
+    /** An operator; at an insecure cluster everybody is one. */
+    static Visitor operator(String user, ClusterStatus status) {
+        return new Visitor(user, true, status.names());
     }
 
     boolean maySee(String virtualCluster) {
-        return pages.contains(virtualCluster);
+        return virtualClusters.contains(virtualCluster);
     }
 }

@@ -1,14 +1,13 @@
 package io.biplane.gateway.http;
 
 import io.biplane.gateway.console.ConsoleOutput;
-import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.testbed.metrics.MetricRegistry;
-import io.biplane.testbed.metrics.NodeMetrics;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,15 +15,17 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * The HTTP ports of a session's nodes. The methods named after the simulation are called on its
- * thread and return at once.
+ * The HTTP ports of a session: the console's own, and one for each node. The methods named after
+ * the simulation are called on its thread and return at once.
  *
  * <pre>
- *   new → watch → (look, console)* → close
+ *   new → (watch → (look, console)*)* → close
  * </pre>
  */
 public final class WebConsole implements AutoCloseable {
@@ -39,88 +40,66 @@ public final class WebConsole implements AutoCloseable {
 
     private static final String REQUEST_LIMIT_SECONDS = "5";
 
-    private final InetAddress host;
-    private final int firstPort;
-    private final ToIntFunction<String> sqlPort;
-    private final Source source;
+    /** Stands for the console's own port among the names of nodes. */
+    private static final String NO_NODE = "";
+
+    private final List<Address> addresses;
+    private final Backend backend;
+    private final Consumer<String> trouble;
     private final Map<String, WebPort> ports = new TreeMap<>();
-    private Optional<StatusWatch> watched = Optional.empty();
-    private Optional<MetricRegistry> registry = Optional.empty();
-    /** Empty while the cluster is set up: of that pages see no events. */
-    private Optional<Session> session = Optional.empty();
 
     /** Opens and closes ports, in order. */
     private final ExecutorService doorman = Executors.newSingleThreadExecutor(WebConsole::daemon);
 
     private final ExecutorService requests = Executors.newCachedThreadPool(WebConsole::daemon);
 
-    /** @param zeroNanos from which times are counted */
-    private record Session(long zeroNanos) {}
-
-    /** What all ports answer from. */
-    static final class Source {
-        private final Logins logins;
-        private final String cookie;
-        private final EventFeed feed = new EventFeed();
-        private final ToLongFunction<String> typist;
-        private volatile ClusterStatus status = ClusterStatus.NONE;
-        private volatile Map<String, NodeMetrics> metrics = new TreeMap<>();
-
-        private Source(Logins logins, String cookie, ToLongFunction<String> typist) {
-            this.logins = logins;
-            this.cookie = cookie;
-            this.typist = typist;
+    /**
+     * Where one cluster answers.
+     *
+     * @param firstPort of {@code n1}
+     * @param sqlPort where a node speaks PostgreSQL
+     * @param isSecure whether anybody has to log in
+     */
+    public record Address(
+            InetAddress host, int firstPort, ToIntFunction<String> sqlPort, boolean isSecure) {
+        /** Machines are called {@code n1} or {@code standby.n1} and up. */
+        int port(String node) {
+            return firstPort + Integer.parseInt(node.substring(node.lastIndexOf('n') + 1)) - 1;
         }
+    }
 
-        Logins logins() {
-            return logins;
-        }
-
-        /** Name of the login cookie. */
-        String cookie() {
-            return cookie;
-        }
-
-        EventFeed feed() {
-            return feed;
-        }
-
-        ClusterStatus status() {
-            return status;
-        }
-
-        /** Empty while the node does not run, or has no id. */
-        Optional<NodeMetrics> metrics(String node) {
-            return Optional.ofNullable(metrics.get(node));
-        }
-
-        /** Types a line at the session's console; gives its number. */
-        long type(String line) {
-            return typist.applyAsLong(line);
-        }
+    /** Handles a POST of an operator's page, on a thread of the request's own. */
+    @FunctionalInterface
+    public interface Action {
+        /**
+         * @param body the request's text, of at most 64 KiB
+         * @return the answer, which is written as JSON
+         * @throws IllegalArgumentException with a message for the user; the answer is 400
+         */
+        Object perform(String body) throws InterruptedException;
     }
 
     /**
      * Nothing is answered yet.
      *
-     * @param firstPort of {@code n1}
-     * @param sqlPort where a node speaks PostgreSQL
-     * @param isSecure whether anybody has to log in
-     * @param cookie name of the login cookie
+     * @param addresses of each cluster
      * @param typist takes lines for the session's console and gives their numbers; any thread
+     * @param trouble is told of a port that cannot be opened
      */
     public WebConsole(
-            InetAddress host,
-            int firstPort,
-            ToIntFunction<String> sqlPort,
-            boolean isSecure,
-            String cookie,
-            ToLongFunction<String> typist) {
+            List<Address> addresses, ToLongFunction<String> typist, Consumer<String> trouble) {
         System.setProperty(REQUEST_LIMIT, System.getProperty(REQUEST_LIMIT, REQUEST_LIMIT_SECONDS));
-        this.host = host;
-        this.firstPort = firstPort;
-        this.sqlPort = sqlPort;
-        this.source = new Source(new Logins(isSecure), cookie, typist);
+        this.addresses = List.copyOf(addresses);
+        this.trouble = trouble;
+        List<Site> sites = new ArrayList<>();
+        for (Address address : addresses) {
+            // A browser sends a cookie to all ports of a host.
+            sites.add(new Site(
+                    new Logins(address.isSecure()),
+                    sites.isEmpty() ? "session" : "standby_session"));
+        }
+        this.backend = new Backend(sites);
+        route("console", line -> Map.of("line", typist.applyAsLong(line.strip())));
     }
 
     private static Thread daemon(Runnable body) {
@@ -129,66 +108,47 @@ public final class WebConsole implements AutoCloseable {
         return thread;
     }
 
+    /** Serves {@code POST /api/v1/NAME} to operators. Any thread. */
+    public void route(String name, Action action) {
+        backend.actions().put("/api/v1/" + name, action);
+    }
+
+    /**
+     * Adds a value to the state that an operator's page polls, as {@code extras.NAME}. Any thread.
+     *
+     * @param value is called on the thread of a request; null is written as null
+     */
+    public void share(String name, Supplier<Object> value) {
+        backend.extras().put(name, value);
+    }
+
     // ------------------------------------------------------------------ the simulation's thread
 
     /**
-     * Begins to follow a cluster that is not booted yet.
+     * Begins to follow a session whose clusters are not booted yet. It replaces the one before:
+     * logins and ports stay, and pages drop their events.
      *
-     * @param defaultTarget virtual cluster of those who do not name one, to begin with
+     * @param homes the default virtual cluster of each cluster, to begin with
      */
-    public void watch(SimCluster cluster, String defaultTarget) {
-        StatusWatch watch = new StatusWatch(cluster, defaultTarget);
-        cluster.simulation().trace().onStateChange(event -> {
-            if (cluster.has(event.host())) {
-                watch.onEvent(event);
-                session.ifPresent(begun -> tell(event, begun.zeroNanos()));
-            }
-        });
-        cluster.simulation().trace().onMeasurement((host, measurement) -> {
-            if (cluster.has(host)) {
-                watch.onMeasurement(host, measurement);
-            }
-        });
-        watched = Optional.of(watch);
-        registry = Optional.of(MetricRegistry.watch(cluster));
+    public void watch(SessionWatch watch, Map<SimCluster, String> homes) {
+        backend.watch(watch, homes);
     }
 
-    /** Has pages see how the cluster is now; the first time the session begins. */
-    public void look(long zeroNanos, boolean isPaused) {
-        session = Optional.of(new Session(zeroNanos));
-        registry.ifPresent(all -> source.metrics = all.read());
-        watched.ifPresent(watch -> source.status = watch.status(zeroNanos, isPaused));
-    }
-
-    private void tell(TraceEvent event, long zeroNanos) {
-        if (event instanceof TraceEvent.StateChanged changed) {
-            source.feed.add(
-                    view -> view.shows(event),
-                    () -> Json.of(
-                            event.atNanos() - zeroNanos,
-                            event.host(),
-                            changed.change().kind(),
-                            changed.change().fields()));
-        } else if (event instanceof TraceEvent.Fault fault) {
-            source.feed.add(
-                    view -> view.shows(event),
-                    () -> Json.of(
-                            event.atNanos() - zeroNanos, event.host(), fault.kind(), List.of()));
-        }
+    /** Has pages see how the clusters are now, and answers their queries. */
+    public void look(Pace pace) {
+        backend.look(pace);
     }
 
     /** Has pages see what the session's console says. */
     public void console(ConsoleOutput output) {
-        if (!output.text().isEmpty()) {
-            source.feed.add(view -> view.visitor().isOperator(), () -> Json.of(output));
-        }
+        backend.events().add(output);
     }
 
     /** A node's process has come up, or is gone. */
-    public void onProcess(String node, boolean isUp) {
+    public void onProcess(int cluster, String node, boolean isUp) {
         doorman.execute(() -> {
             if (isUp) {
-                open(node);
+                open(cluster, node, addresses.get(cluster).port(node));
             } else {
                 Optional.ofNullable(ports.remove(node)).ifPresent(WebPort::close);
             }
@@ -197,30 +157,30 @@ public final class WebConsole implements AutoCloseable {
 
     // ------------------------------------------------------------------ real threads
 
-    /** Port of a node; machines are called {@code n1} or {@code standby.n1} and up. */
-    public int port(String node) {
-        return firstPort + Integer.parseInt(node.substring(node.lastIndexOf('n') + 1)) - 1;
+    /** Opens the port that belongs to no node. Its users are those of the first cluster. */
+    public void openConsole(int port) {
+        doorman.execute(() -> open(0, NO_NODE, port));
     }
 
-    private void open(String node) {
+    private void open(int cluster, String node, int port) {
         if (ports.containsKey(node)) {
             return;
         }
-        InetSocketAddress address = new InetSocketAddress(host, port(node));
+        Address own = addresses.get(cluster);
+        InetSocketAddress address = new InetSocketAddress(own.host(), port);
+        Optional<String> owner = Optional.of(node).filter(name -> !name.equals(NO_NODE));
         try {
             ports.put(
                     node,
                     WebPort.open(
                             address,
-                            new Routes(node, source, address),
+                            new Routes(owner, backend, backend.sites().get(cluster), address),
                             requests,
-                            new WrongPort(node, sqlPort.applyAsInt(node))));
+                            new WrongPort(
+                                    owner.orElse("the console"),
+                                    own.sqlPort().applyAsInt(owner.orElse("n1")))));
         } catch (IOException taken) {
-            source.feed.add(
-                    view -> true,
-                    () -> Json.of(
-                            "trouble",
-                            "no HTTP at port " + port(node) + ": " + taken.getMessage()));
+            trouble.accept("no HTTP at port " + port + ": " + taken.getMessage());
         }
     }
 

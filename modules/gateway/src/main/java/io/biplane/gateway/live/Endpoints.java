@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
@@ -30,8 +31,14 @@ public record Endpoints(
      *
      * @param firstPort of {@code n1}
      * @param isSecure whether anybody has to log in
+     * @param consolePort belongs to no node; only the first cluster has one
      */
-    public record Web(int firstPort, boolean isSecure) {}
+    public record Web(int firstPort, boolean isSecure, OptionalInt consolePort) {
+        /** The nodes' ports alone. */
+        public Web(int firstPort, boolean isSecure) {
+            this(firstPort, isSecure, OptionalInt.empty());
+        }
+    }
 
     /** PostgreSQL ports alone, without encryption. */
     public static Endpoints plain(Ports ports) {

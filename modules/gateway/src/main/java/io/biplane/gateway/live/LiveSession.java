@@ -11,6 +11,7 @@ import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.secret.Passwords;
 import io.biplane.gateway.secret.StandIns;
 import io.biplane.gateway.socket.SocketServer;
+import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
@@ -57,8 +58,7 @@ public final class LiveSession implements AutoCloseable {
     /** Carries out the pending requests for the real external I/O folder. */
     private final Optional<Runnable> serveFiles;
 
-    /** Of each cluster, or none. */
-    private final List<WebConsole> web = new ArrayList<>();
+    private final Optional<WebConsole> web;
 
     /** When what is due next. */
     private final Due due = new Due();
@@ -105,25 +105,26 @@ public final class LiveSession implements AutoCloseable {
         this.endpoints = List.copyOf(endpoints);
         this.listener = listener;
         this.logs = logFolder.map(folder -> new SessionLogs(folder, listener::trouble));
-        for (Endpoints cluster : endpoints) {
-            // A browser sends a cookie to all ports of a host.
-            String cookie = web.isEmpty() ? "session" : "standby_session";
-            cluster.web()
-                    .ifPresent(own -> web.add(new WebConsole(
-                            cluster.ports().host(),
-                            own.firstPort(),
-                            cluster.ports()::of,
-                            own.isSecure(),
-                            cookie,
-                            this::type)));
-        }
+        List<WebConsole.Address> addresses = endpoints.stream()
+                .flatMap(cluster -> cluster
+                        .web()
+                        .map(own -> new WebConsole.Address(
+                                cluster.ports().host(),
+                                own.firstPort(),
+                                cluster.ports()::of,
+                                own.isSecure()))
+                        .stream())
+                .toList();
+        this.web = addresses.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new WebConsole(addresses, this::type, listener::trouble));
         PacerTempo[] made = new PacerTempo[1];
         List<Integer> firstPorts =
                 endpoints.stream().map(cluster -> cluster.ports().first()).toList();
         this.world = new SessionWorld(
                 plan,
                 new SourceUris(firstPorts, this::isPassword),
-                homes -> made[0] = tempo(homes));
+                (watch, homes) -> made[0] = tempo(watch, homes));
         this.tempo = made[0];
         this.serveFiles = world.folder()
                 .map(boundary -> boundary.serveFrom(
@@ -139,7 +140,7 @@ public final class LiveSession implements AutoCloseable {
         world.border().onOutput(this::leaves);
         world.console().onOutput(output -> {
             listener.console(output);
-            web.forEach(console -> console.console(output));
+            web.ifPresent(console -> console.console(output));
         });
         open();
         recorder.mark(Mark.of(simulation));
@@ -148,12 +149,10 @@ public final class LiveSession implements AutoCloseable {
         thread.start();
     }
 
-    private PacerTempo tempo(Map<SimCluster, String> homes) {
+    private PacerTempo tempo(SessionWatch watch, Map<SimCluster, String> homes) {
         List<SimCluster> clusters = List.copyOf(homes.keySet());
         Simulation simulation = clusters.get(0).simulation();
-        for (int i = 0; i < web.size(); i++) {
-            web.get(i).watch(clusters.get(i), homes.get(clusters.get(i)));
-        }
+        web.ifPresent(console -> console.watch(watch, homes));
         logs.ifPresent(files -> files.watch(clusters));
         return new PacerTempo(
                 simulation, clock, () -> exchanges.isAnyDue(simulation.nowNanos()), () -> {
@@ -174,7 +173,10 @@ public final class LiveSession implements AutoCloseable {
         }
         opened.forEach(CompletableFuture::join);
         lookIfDue();
-        web.forEach(WebConsole::awaitPorts);
+        web.ifPresent(console -> {
+            endpoints.get(0).web().orElseThrow().consolePort().ifPresent(console::openConsole);
+            console.awaitPorts();
+        });
         world.border().onProcess((node, isUp) -> {
             onProcess(node, isUp);
             if (isUp) {
@@ -186,9 +188,7 @@ public final class LiveSession implements AutoCloseable {
     }
 
     private void onProcess(String node, boolean isUp) {
-        if (!web.isEmpty()) {
-            web.get(clusterIndex(node)).onProcess(node, isUp);
-        }
+        web.ifPresent(console -> console.onProcess(clusterIndex(node), node, isUp));
     }
 
     private int clusterIndex(String node) {
@@ -236,7 +236,7 @@ public final class LiveSession implements AutoCloseable {
         if (clock.nanoTime() >= due.lookAtNanos) {
             due.lookAtNanos = clock.nanoTime() + LOOK_NANOS;
             logs.ifPresent(SessionLogs::flush);
-            web.forEach(console -> console.look(world.zeroNanos(), tempo.isPaused()));
+            web.ifPresent(console -> console.look(tempo.pace()));
         }
     }
 
@@ -260,6 +260,11 @@ public final class LiveSession implements AutoCloseable {
             world.simulation().inbox().submit(Console.CHANNEL, recordable);
             return typed.incrementAndGet();
         }
+    }
+
+    /** The HTTP side, for adding routes; empty without HTTP ports. */
+    public Optional<WebConsole> web() {
+        return web;
     }
 
     /** Whether virtual time stands still, so that no answer comes that needs some. */
@@ -286,6 +291,6 @@ public final class LiveSession implements AutoCloseable {
         recorder.close();
         logs.ifPresent(SessionLogs::close);
         world.close();
-        web.forEach(WebConsole::close);
+        web.ifPresent(WebConsole::close);
     }
 }

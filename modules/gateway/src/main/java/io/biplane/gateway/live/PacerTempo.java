@@ -1,15 +1,19 @@
 package io.biplane.gateway.live;
 
 import io.biplane.gateway.console.Tempo;
+import io.biplane.gateway.http.Pace;
 import io.biplane.kernel.pace.Pacer;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
 
+import java.math.BigDecimal;
 import java.util.function.BooleanSupplier;
 
 /** The tempo of a live session: virtual time in step with the clock. */
 final class PacerTempo implements Tempo {
     private final Pacer pacer;
+    private final StepWatch steps;
+    private double factor = 1;
     /** Written and read on the simulation's thread. */
     private Hurry hurry = Hurry.NEVER;
     /** Whether virtual time stands still; read by others. */
@@ -26,6 +30,7 @@ final class PacerTempo implements Tempo {
             WallClock clock,
             BooleanSupplier isAnybodyWaiting,
             Runnable between) {
+        this.steps = new StepWatch(simulation);
         this.pacer = new Pacer(simulation, clock, () -> {
             between.run();
             return hurry == Hurry.ALWAYS
@@ -35,6 +40,14 @@ final class PacerTempo implements Tempo {
 
     boolean isPaused() {
         return isPaused;
+    }
+
+    /** The simulation's thread. */
+    Pace pace() {
+        String speed = hurry == Hurry.NEVER
+                ? "x" + BigDecimal.valueOf(factor).stripTrailingZeros().toPlainString()
+                : "max";
+        return new Pace(isPaused, speed, steps.text());
     }
 
     Pacer pacer() {
@@ -50,19 +63,22 @@ final class PacerTempo implements Tempo {
     @Override
     public void resume() {
         isPaused = false;
+        steps.stop();
         pacer.resume();
     }
 
     @Override
     public void step(int count) {
+        steps.start();
         for (int i = 0; i < count; i++) {
             pacer.stepOnce();
         }
     }
 
     @Override
-    public void speed(double factor) {
-        pacer.speed(factor);
+    public void speed(double wanted) {
+        factor = Math.min(wanted, Double.MAX_VALUE);
+        pacer.speed(wanted);
     }
 
     @Override

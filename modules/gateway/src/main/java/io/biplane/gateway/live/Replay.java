@@ -25,7 +25,8 @@ public final class Replay implements AutoCloseable {
 
     /** Boots the session's cluster, up to its zero. */
     public Replay(RecordedSession session) {
-        this.world = new SessionWorld(session.plan(), SourceUris.of(session), homes -> Tempo.NONE);
+        this.world = new SessionWorld(
+                session.plan(), SourceUris.of(session), (watch, homes) -> Tempo.NONE);
         this.marks = session.marks();
         world.simulation().inbox().replay(session.inputs());
         check();

@@ -4,6 +4,7 @@ import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.Tempo;
 import io.biplane.gateway.folder.FolderBoundary;
 import io.biplane.gateway.recording.SessionPlan;
+import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.LiveRun;
@@ -24,8 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * The simulated half of a session, the same for one that is live and for its replay: whatever
@@ -36,18 +37,23 @@ final class SessionWorld implements AutoCloseable {
     private final Border border;
     private final Optional<FolderBoundary> folder;
     private final Console console;
+    private final SessionWatch watch;
     private final News news = new News();
 
     /**
      * Boots everything; drives the simulation to the session's zero.
      *
-     * @param tempo made of the clusters and their default virtual clusters, before they are booted
+     * @param tempo made of the session's measurements and the default virtual cluster of each
+     *     cluster, before they are booted
      * @throws IllegalArgumentException when the plan's scenario has mistakes
      */
     SessionWorld(
-            SessionPlan plan, SourceUris uris, Function<Map<SimCluster, String>, Tempo> tempo) {
+            SessionPlan plan,
+            SourceUris uris,
+            BiFunction<SessionWatch, Map<SimCluster, String>, Tempo> tempo) {
         Scenario scenario = scenario(plan);
         this.run = new LiveRun(scenario, news);
+        this.watch = new SessionWatch(run);
         SimClusters clusters = run.clusters();
         uris.applyTo(clusters);
         if (scenario.streams().isEmpty()) {
@@ -66,9 +72,9 @@ final class SessionWorld implements AutoCloseable {
         this.border = new Border(clusters, link, homes::get);
         this.folder = plan.externalIoDir().map(any -> new FolderBoundary(clusters.all()));
         this.console = new Console(
-                run,
+                watch,
                 new StepReader("\\fault", plan.scenario(), scenario, run.clusters()::rangeCount),
-                tempo.apply(homes),
+                tempo.apply(watch, homes),
                 plan.home());
         clusters.all().forEach(cluster -> cluster.preset(EventLog.ENABLED.name(), "true"));
         run.setUp();
@@ -77,7 +83,11 @@ final class SessionWorld implements AutoCloseable {
                     .must(clusters.within(statement.virtualCluster()), statement.sql());
         }
         news.taker = console::news;
+        news.steps = watch.faults()::add;
         run.start();
+        if (!scenario.loads().isEmpty()) {
+            watch.probes().start();
+        }
     }
 
     private static Scenario scenario(SessionPlan plan) {
@@ -102,6 +112,10 @@ final class SessionWorld implements AutoCloseable {
         return run.zeroNanos();
     }
 
+    SessionWatch watch() {
+        return watch;
+    }
+
     Border border() {
         return border;
     }
@@ -118,12 +132,14 @@ final class SessionWorld implements AutoCloseable {
     public void close() {
         // What ends with the processes has not been healed.
         news.taker = text -> {};
+        news.steps = window -> {};
         run.close();
     }
 
     /** Tells the console of steps as they happen. */
     private static final class News implements RunObserver {
         private Consumer<String> taker = text -> {};
+        private Consumer<FaultWindow> steps = window -> {};
 
         private void tell(long atNanos, String text) {
             taker.accept(String.format(Locale.ROOT, "--- %.1fs %s ---", atNanos / 1e9, text));
@@ -131,11 +147,13 @@ final class SessionWorld implements AutoCloseable {
 
         @Override
         public void stepFired(FaultWindow window) {
+            steps.accept(window);
             tell(window.fromNanos(), window.label());
         }
 
         @Override
         public void stepCompleted(FaultWindow window) {
+            steps.accept(window);
             if (window.lasting()) {
                 tell(window.untilNanos().orElse(window.fromNanos()), "over: " + window.label());
             }

@@ -37,6 +37,11 @@ public final class Passwords {
         if (!typed.strip().startsWith("\\")) {
             return replaceInSql(typed, standIns).sql();
         }
+        Matcher targeted = Console.TARGETED.matcher(typed);
+        if (targeted.lookingAt()) {
+            return targeted.group()
+                    + replaceInSql(typed.substring(targeted.end()), standIns).sql();
+        }
         // Under YAML's escapes the SQL lexer would read another statement than the step has.
         String step = typed.strip().substring(1);
         if (KEYWORD.matcher(step).find() && (step.contains("\\") || step.contains("''"))) {

@@ -51,6 +51,7 @@ class DemoEngineTest {
                 new DemoRequest.Access(
                         "127.0.0.1",
                         List.of(new DemoRequest.FirstPorts(17_000, 17_100)),
+                        17_099,
                         Optional.of("demo"),
                         new DemoRequest.Files(
                                 Optional.empty(),

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.gateway.http.ClusterStatus.VirtualCluster;
+import io.biplane.kv.server.ServiceMode;
 import io.biplane.sql.user.ScramVerifier;
+import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 
 import org.junit.jupiter.api.Test;
@@ -34,8 +38,11 @@ class ChoiceTest {
         }
         boolean isServed = !name.equals("stopped");
         return new VirtualCluster(
-                id,
-                name,
+                new TenantRecord(
+                        new TenantId(id),
+                        name,
+                        DataState.READY,
+                        isServed ? ServiceMode.SHARED : ServiceMode.NONE),
                 isServed ? Map.of("n1", 0) : Map.of(),
                 ClusterStatus.Crossings.NONE,
                 byName,
@@ -50,16 +57,15 @@ class ChoiceTest {
 
     private static ClusterStatus status() {
         return new ClusterStatus(
-                0,
-                false,
+                "",
+                true,
                 "app",
                 List.of(),
                 List.of(
                         cluster(1, "system", user("operator", "admin"), user("guest")),
                         cluster(3, "app", user("owner", "admin"), user("both")),
                         cluster(4, "other", user("both"), user("elsewhere")),
-                        cluster(5, "stopped", user("idle"))),
-                List.of());
+                        cluster(5, "stopped", user("idle"))));
     }
 
     private static Optional<Visitor> visitor(Logins logins, String user) {
@@ -70,7 +76,9 @@ class ChoiceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             # user      | ?cluster= | header | cookie | other parameter  | page, or why there is none
-            operator    |           |        |        |                  | app
+            operator    |           |        |        |                  | everything
+            operator    |           |        |        | page=jobs        | app
+            operator    |           | app    |        | options=-ccluster%3Dother | other
             operator    | system    | other  | app    |                  | system
             operator    |           | other  | app    |                  | other
             operator    |           |        | other  |                  | other
@@ -85,7 +93,7 @@ class ChoiceTest {
             both        |           |        |        |                  | app
             both        | other     |        |        |                  | other
             elsewhere   |           |        |        |                  | other
-            guest       |           |        |        |                  | 403
+            guest       |           |        |        |                  | system
             """)
     void when_aVirtualClusterIsChosen_then_itsPageComesIfTheUserMaySeeIt(
             String user, String query, String header, String cookie, String more, String page) {
@@ -101,7 +109,7 @@ class ChoiceTest {
 
     private static String text(Choice choice) {
         if (choice instanceof Choice.Shown shown) {
-            return shown.view().virtualCluster().orElse("everything")
+            return shown.view().fullName().orElse("everything")
                     + (shown.isAnother() ? ", cookies go" : "");
         }
         return String.valueOf(((Choice.Refused) choice).code());
@@ -111,8 +119,9 @@ class ChoiceTest {
     void when_aUserIsKnownToSeveralVirtualClusters_then_oneLoginIsForAllOfThem() {
         Logins logins = new Logins(true);
 
-        assertThat(visitor(logins, "both")).contains(new Visitor(false, List.of("app", "other")));
-        assertThat(visitor(logins, "operator").orElseThrow().pages())
+        assertThat(visitor(logins, "both"))
+                .contains(new Visitor("both", false, List.of("app", "other")));
+        assertThat(visitor(logins, "operator").orElseThrow().virtualClusters())
                 .containsExactly("system", "app", "other", "stopped");
         assertThat(visitor(logins, "idle"))
                 .as("its virtual cluster is not served")
@@ -135,6 +144,6 @@ class ChoiceTest {
 
     private static ClusterStatus served() {
         return new ClusterStatus(
-                0, false, "app", List.of(), List.of(cluster(3, "app", user("idle"))), List.of());
+                "", true, "app", List.of(), List.of(cluster(3, "app", user("idle"))));
     }
 }

@@ -33,9 +33,7 @@ class RejectedLoginTest {
         ScenarioFile file = ScenarioFile.parse("s", Sessions.plan(1).scenario(), Overrides.NONE);
         run = new LiveRun(file.scenarios(1).get(0), RunObserver.NONE);
         cluster = run.clusters().all().get(0);
-        watch = new StatusWatch(cluster, "demoapp");
-        cluster.simulation().trace().onStateChange(watch::onEvent);
-        cluster.simulation().trace().onMeasurement(watch::onMeasurement);
+        watch = StatusWatch.of(cluster, "demoapp");
         run.setUp();
         for (String virtualCluster : List.of("system", "demoapp")) {
             execute(virtualCluster, "CREATE USER ada PASSWORD 'secret'");
@@ -55,18 +53,18 @@ class RejectedLoginTest {
     }
 
     private Optional<String> logIn() {
-        return logins.logIn("ada", "secret", watch.status(0, false));
+        return logins.logIn("ada", "secret", watch.status());
     }
 
     private Optional<Visitor> visitor(String cookie) {
-        return logins.visitor(cookie, watch.status(0, false));
+        return logins.visitor(cookie, watch.status());
     }
 
     @Test
     void when_anAdministratorIsRejected_then_oldAndNewLoginsLoseThatVirtualCluster() {
         String before = logIn().orElseThrow();
         assertThat(visitor(before).orElseThrow().isOperator()).isTrue();
-        Visitor ofDemoapp = new Visitor(false, List.of("demoapp"));
+        Visitor ofDemoapp = new Visitor("ada", false, List.of("demoapp"));
 
         execute("system", RULES + "'host all ada all reject'");
         assertThat(visitor(logIn().orElseThrow())).contains(ofDemoapp);

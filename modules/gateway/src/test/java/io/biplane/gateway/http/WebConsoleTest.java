@@ -32,7 +32,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A session as a browser and a monitor see it; and that looking on leaves no trace in it. */
 @Timeout(300)
@@ -80,8 +79,12 @@ class WebConsoleTest {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
     }
 
-    private String event(Stream<String> events, String content) {
-        return events.filter(line -> line.contains(content)).findFirst().orElseThrow();
+    /** Polls the overview until it has that text. */
+    private void awaitOverview(String cookie, String content) throws Exception {
+        String page = "";
+        while (!page.contains(content)) {
+            page = get("/api/v1/cluster?view=overview", cookie).body();
+        }
     }
 
     @Test
@@ -108,8 +111,7 @@ class WebConsoleTest {
             assertThat(get("/", cookie).body()).contains("<title>Biplane</title>");
             assertThat(get("/api/v1/cluster?view=overview", cookie).body())
                     .contains("\"name\":\"n3\"", "\"state\":\"live\"", "\"name\":\"demoapp\"")
-                    .contains("\"start\":\"/Tenant/3/Table/104\",\"virtual_cluster\":\"demoapp\"")
-                    .containsPattern("\"wall\":\\{\"let_through\":[1-9]\\d*,\"turned_away\":0}");
+                    .containsPattern("\"let_through\":[1-9]\\d*,\"turned_away\":0");
             checkPages(cookie);
             checkUsers(cookie);
             type("SELECT 'looked' || ' on'", cookie);
@@ -121,12 +123,12 @@ class WebConsoleTest {
                     .as("a line is not cut")
                     .isEqualTo(413);
             type("\\fault kill n2", cookie);
-            assertThat(event(events(cookie), "looked on")).contains("\"kind\":\"console\"");
+            awaitOverview(cookie, "looked on");
             awaitMetric("sql_select_count{node_id=\"1\",tenant=\"demoapp\"} 1.0\n");
             // Two statements of the set-up, four on ann, and the SELECT.
             awaitMetric(
                     "sql_service_latency_bucket{node_id=\"1\",tenant=\"demoapp\",le=\"+Inf\"} 7\n");
-            assertThat(event(events(cookie), "host.kill")).contains("\"host\":\"n2\"");
+            awaitOverview(cookie, "n2 was killed.");
             awaitRefusal(port + 1);
             // A client that does not go on holds no thread for longer than it takes to notice.
             lost.setSoTimeout(60_000);
@@ -197,16 +199,29 @@ class WebConsoleTest {
     /** Nodes' health on the system's page only, SQL activity on the others' only. */
     private void checkPages(String cookie) throws Exception {
         assertThat(get("/api/v1/cluster?cluster=system", cookie).body())
-                .contains("\"state\":\"live\"", "\"virtual_cluster\":\"demoapp\"")
-                .contains("\"names\":[\"system\",\"demoapp\"]")
-                .doesNotContain("\"sessions\":{");
-        assertThat(get("/api/v1/cluster?cluster=demoapp", cookie).body())
-                .contains("\"sessions\":{", "\"virtual_cluster\":\"demoapp\"")
-                .doesNotContain("\"state\"")
-                .doesNotContain("\"virtual_cluster\":\"system\"");
+                .contains("\"state\":\"live\"")
+                .contains("\"names\":[\"system\",\"demoapp\"]");
+        assertThat(get("/api/v1/cluster?cluster=system&page=ranges", cookie).body())
+                .contains("\"start\":\"/Tenant/3/Table/104\",\"virtual_cluster\":\"demoapp\"");
+        assertThat(get("/api/v1/cluster?options=-ccluster%3Ddemoapp", cookie).body())
+                .contains("\"series\":[{\"name\":\"demoapp\"")
+                .doesNotContain("\"state\"", "\"name\":\"system\"");
+        for (String refused : List.of(
+                "system&page=sql",
+                "system&page=jobs",
+                "demoapp&page=nodes",
+                "demoapp&page=ranges",
+                "demoapp&page=network",
+                "demoapp&page=overview")) {
+            HttpResponse<String> page = get("/api/v1/cluster?cluster=" + refused, cookie);
+            assertThat(page.statusCode()).as(refused).isEqualTo(403);
+            assertThat(page.body()).contains("\"error\":").doesNotContain("\"data\":");
+        }
+        assertThat(get("/web/vendor/preact.js", "").statusCode()).isEqualTo(200);
+        assertThat(get("/web/../Json.class", "").statusCode()).isEqualTo(404);
         HttpResponse<String> absent = get("/api/v1/cluster?cluster=absent&nofallback=true", cookie);
         assertThat(absent.statusCode()).isEqualTo(503);
-        assertThat(absent.body()).contains("service unavailable for target tenant (absent)");
+        assertThat(absent.body()).contains("No virtual cluster named absent is running");
     }
 
     /**
@@ -218,7 +233,8 @@ class WebConsoleTest {
         type("GRANT admin TO ann", operator);
         String cookie = awaitLogin("ann", "first");
         assertThat(get("/api/v1/cluster", cookie).body())
-                .contains("\"page\":\"demoapp\"", "\"operator\":false", "\"names\":[\"demoapp\"]")
+                .contains(
+                        "\"cluster\":\"demoapp\"", "\"operator\":false", "\"names\":[\"demoapp\"]")
                 .doesNotContain("\"state\"");
         assertThat(get("/api/v1/cluster?cluster=system", cookie).statusCode()).isEqualTo(403);
         assertThat(get("/api/v1/cluster?view=overview", cookie).statusCode()).isEqualTo(403);
@@ -283,7 +299,7 @@ class WebConsoleTest {
     /** Nodes are not live before them, which come within a second. */
     private void awaitFirstBeats(String cookie) throws Exception {
         String page = "";
-        while (page.isEmpty() || page.contains("\"time\":0.")) {
+        while (page.isEmpty() || page.startsWith("{\"time\":0.")) {
             page = get("/api/v1/cluster", cookie).body();
         }
     }
@@ -332,18 +348,6 @@ class WebConsoleTest {
         HttpResponse<String> in = get("/demologin?username=demo&password=se%20cret", "");
         assertThat(in.statusCode()).isEqualTo(303);
         return in.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
-    }
-
-    private Stream<String> events(String cookie) throws Exception {
-        return client.send(
-                        request("/api/v1/events?view=overview")
-                                .header("Cookie", cookie)
-                                // From the first on: how many have come since is the machine's
-                                // matter.
-                                .header("Last-Event-ID", "0")
-                                .build(),
-                        BodyHandlers.ofLines())
-                .body();
     }
 
     /** A port closes soon after its node's process is gone, with no word of it. */

@@ -57,7 +57,7 @@ class BalancedCancelTest {
     @ValueSource(booleans = {false, true})
     void when_theClientClosesAtOnce_then_theStatementIsCancelled(boolean isNodeKilled) {
         try (SessionWorld started =
-                new SessionWorld(Sessions.plan(1), SourceUris.NONE, cluster -> Tempo.NONE)) {
+                new SessionWorld(Sessions.plan(1), SourceUris.NONE, (watch, homes) -> Tempo.NONE)) {
             world = started;
             world.border().onOutput(output -> {
                 if (output instanceof BorderOutput.Sent sent) {

@@ -36,7 +36,8 @@ class NodeOperationsTest {
     void when_nodesAreToLeave_then_theFirstGoes_andTheSecondIsRefused() {
         SessionPlan plan =
                 new SessionPlan("test", "", SCENARIO, 1, "app", List.of(), Optional.empty());
-        try (SessionWorld world = new SessionWorld(plan, SourceUris.NONE, cluster -> Tempo.NONE)) {
+        try (SessionWorld world =
+                new SessionWorld(plan, SourceUris.NONE, (watch, homes) -> Tempo.NONE)) {
             world.console()
                     .onOutput(output -> lines.addAll(output.text().lines().toList()));
             type(world, "\\demo decommission 7", "there is no node n7");

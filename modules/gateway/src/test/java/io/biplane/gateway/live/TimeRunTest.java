@@ -23,7 +23,7 @@ class TimeRunTest {
     @Test
     void when_aRunIsFollowedByAnotherOrByAPause_then_itIsAnsweredAtOnceAndNeverAgain() {
         try (SessionWorld world =
-                new SessionWorld(Sessions.plan(1), SourceUris.NONE, cluster -> Tempo.NONE)) {
+                new SessionWorld(Sessions.plan(1), SourceUris.NONE, (watch, homes) -> Tempo.NONE)) {
             world.console()
                     .onOutput(output -> answers.add(output.line() + " "
                             + output.text().replaceFirst("(\\.\\d)\\d+", "$1")));

@@ -87,10 +87,15 @@ public record DemoRequest(
      *
      * @param host name or address of this machine to listen on
      * @param ports of the first cluster, then of the second if there is one
+     * @param consolePort of the web console; if it is in use, the next free one is taken
      * @param password of user {@code demo}; empty for an insecure cluster
      */
     public record Access(
-            String host, List<FirstPorts> ports, Optional<String> password, Files files) {
+            String host,
+            List<FirstPorts> ports,
+            int consolePort,
+            Optional<String> password,
+            Files files) {
         public Access {
             ports = List.copyOf(ports);
         }

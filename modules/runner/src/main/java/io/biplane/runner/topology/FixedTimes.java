@@ -76,7 +76,6 @@ final class FixedTimes {
                 || target instanceof Target.Gateway
                 || target instanceof Target.StagedGateway
                 || target instanceof Target.Coordinator
-                || target instanceof Target.Group group
-                        && group.kind() == Target.GroupKind.LIVENESS_QUORUM;
+                || target instanceof Target.Group group && group.kind().isQuorum();
     }
 }

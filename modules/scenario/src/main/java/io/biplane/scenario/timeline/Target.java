@@ -154,7 +154,14 @@ public sealed interface Target {
          * As few voters of the liveness range as break its quorum: 3 of 5, 2 of 3; leaseholder
          * first.
          */
-        LIVENESS_QUORUM;
+        LIVENESS_QUORUM,
+        /** The same for {@code system.tables}; nodes with few replicas of applications first. */
+        SYSTEM_QUORUM;
+
+        /** Whether it is the quorum of one range, and so of one cluster. */
+        public boolean isQuorum() {
+            return this == LIVENESS_QUORUM || this == SYSTEM_QUORUM;
+        }
 
         /** Whether a side is a group of this kind, and nothing else. */
         public boolean isAllOf(List<Target> side) {

@@ -70,6 +70,15 @@ public final class SqlParser {
                 builder.shown());
     }
 
+    /** The {@linkplain ParsedStatement#fingerprint fingerprint} of a text, which need not parse. */
+    public static String fingerprint(String sql) {
+        BiplaneSqlLexer lexer = new BiplaneSqlLexer(CharStreams.fromString(sql));
+        lexer.removeErrorListeners();
+        CommonTokenStream tokens = new CommonTokenStream(lexer);
+        tokens.fill();
+        return fingerprint(tokens.getTokens());
+    }
+
     /** Source: CockroachDB prints constants and placeholders of a fingerprint as {@code _}. */
     private static String fingerprint(List<Token> tokens) {
         StringBuilder out = new StringBuilder();

@@ -53,6 +53,11 @@ public final class SessionActivity {
         running = new Running(sql, services.monotonicNanos(), services.wallNanos());
     }
 
+    /** The text of the running statement; empty if none runs. */
+    String runningSql() {
+        return running == null ? "" : running.sql();
+    }
+
     void onResult() {
         if (running != null) {
             lastSql = running.sql();

@@ -186,7 +186,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         setup.kv().runActorAs(services(), Cores.Lane.GATED_NEW);
         services().charge(setup.costs().login().connectNanos());
         services().emit(new SqlServerChange.SessionOpened(setup.server().name(), client.name()));
-        log.onConnected();
+        log.onConnected(client.activity());
         client.activity().onOpened(session);
         timeouts.onRest();
         client.connected().accept(getContext().getSelf());
@@ -327,7 +327,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         // A statement that was canceled stops waiting for its job.
         sleeps.interrupt(STATEMENT_OVER);
         timeouts.onRest();
-        log.onResult(statement, result);
+        log.onResult(statement, client.activity(), result);
         client.activity().onResult();
         meter.onResult(!StatementLog.isPart(statement), result, session.state());
         fatal = result.error().filter(error -> error.state() == SqlState.INVALID_AUTHORIZATION);
@@ -400,7 +400,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         queue.end();
         session.close();
         flows.close();
-        log.onDisconnected(reason);
+        log.onDisconnected(client.activity(), reason);
         client.activity().onClosed();
         meter.onClosed();
         services()

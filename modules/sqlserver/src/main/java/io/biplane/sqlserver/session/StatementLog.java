@@ -42,13 +42,19 @@ final class StatementLog {
                         + server.services().hostName());
     }
 
-    void onConnected() {
+    void onConnected(SessionActivity activity) {
+        if (server.services().isMeasuring()) {
+            server.services().measured(new SessionMeasurement.Opened(server.tenant(), activity));
+        }
         if (CONNECTIONS.in(server.settings())) {
             log.info("client_connection_start client={}", client);
         }
     }
 
-    void onDisconnected(String reason) {
+    void onDisconnected(SessionActivity activity, String reason) {
+        if (server.services().isMeasuring()) {
+            server.services().measured(new SessionMeasurement.Closed(activity));
+        }
         if (CONNECTIONS.in(server.settings())) {
             log.info("client_connection_end client={} reason={}", client, reason);
         }
@@ -58,7 +64,8 @@ final class StatementLog {
         begunAtNanos = server.services().monotonicNanos();
     }
 
-    void onResult(SessionProtocol.Statement statement, StatementResult result) {
+    void onResult(
+            SessionProtocol.Statement statement, SessionActivity activity, StatementResult result) {
         if (isPart(statement)) {
             return;
         }
@@ -67,6 +74,14 @@ final class StatementLog {
         if (server.services().isMeasuring()) {
             server.services()
                     .measured(new StatementEnded(server.name(), result.commandTag(), tookNanos));
+            server.services()
+                    .measured(new SessionMeasurement.Ran(
+                            server.tenant(),
+                            server.name(),
+                            client,
+                            activity.runningSql(),
+                            result.isSuccess(),
+                            tookNanos));
         }
         if (ALL_STATEMENTS.in(settings)) {
             write("query_execute", statement, result, tookNanos);

@@ -236,6 +236,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         TenantServerProtocol.CoordinatorAnswered.class, this::onCoordinatorAnswered)
                 .onMessage(TenantServerProtocol.SessionEnded.class, this::onSessionEnded)
                 .onMessage(TenantServerProtocol.AskSessions.class, this::onAskSessions)
+                .onMessage(TenantServerProtocol.Probe.class, this::onProbe)
                 .onMessage(TenantServerProtocol.Timer.class, this::onTimer)
                 .onMessage(TenantServerProtocol.Wake.class, this::onWake)
                 .onMessage(TenantServerProtocol.JobStopped.class, this::onJobStopped)
@@ -481,6 +482,11 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             TenantServerProtocol.AskSessions ask) {
         ask.replyTo()
                 .tell(new TenantServerProtocol.Sessions(ask.id(), sessions.answer(ask.request())));
+        return this;
+    }
+
+    private Behavior<TenantServerProtocol.Command> onProbe(TenantServerProtocol.Probe probe) {
+        ProbeHandler.run(probe, state, kv, drainer.refusesConnections());
         return this;
     }
 

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.CoordinatorClient;
@@ -14,6 +15,9 @@ import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.rpc.RpcServices;
 import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.sqlserver.status.StatusRequest;
+
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What is said to and by one virtual cluster's SQL server on one node.
@@ -58,6 +62,16 @@ public final class TenantServerProtocol {
     /** The reply to the request of that number. */
     @TraceName("tenant-server.sessions")
     public record Sessions(long id, StatusReply reply) {}
+
+    /**
+     * Checks whether the server reaches a range, without opening a session.
+     *
+     * @param request empty to read the users, as each login does
+     * @param failure called at most once, with an empty value if the probe succeeded
+     */
+    @TraceName("tenant-server.probe")
+    public record Probe(Optional<KvRequest> request, Consumer<Optional<String>> failure)
+            implements Command {}
 
     /** Ends the clients' sessions by phases, then the server. */
     @TraceName("tenant-server.drain")

@@ -134,6 +134,16 @@ public final class Loads {
     public Load begin(LoadConfig config) {
         add(config);
         setUp(config.name());
+        return startNow(config);
+    }
+
+    /** Adds a load whose tables exist, and starts its clients. Its schedule counts from now. */
+    public Load join(LoadConfig config) {
+        add(config);
+        return startNow(config);
+    }
+
+    private Load startNow(LoadConfig config) {
         long now = simulation.nowNanos();
         zeroNanos = zeroNanos < 0 ? now : zeroNanos;
         Load load = loads.get(config.name());

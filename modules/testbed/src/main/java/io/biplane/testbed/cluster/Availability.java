@@ -146,7 +146,7 @@ public final class Availability {
      * Of the nodes that are up: one that takes part in the cluster, serves what is asked for, and
      * does not drain, as far as there is any.
      */
-    static Optional<SimNode> toAsk(SimCluster cluster, Predicate<SimNode> serves) {
+    public static Optional<SimNode> toAsk(SimCluster cluster, Predicate<SimNode> serves) {
         Set<String> away = unavailable(cluster);
         return members(cluster).stream()
                 .filter(SimNode::isReady)

@@ -1,5 +1,6 @@
 package io.biplane.testbed.cluster;
 
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
@@ -20,6 +21,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sqlserver.tenant.TenantServerProtocol;
 import io.biplane.testbed.cluster.ClusterObserver.DrainStage;
 import io.biplane.testbed.cluster.ClusterObserver.Refusal;
 import io.biplane.testbed.cluster.ClusterObserver.SelfEnd;
@@ -344,6 +346,13 @@ public final class SimNode {
     /** The virtual clusters whose servers here have begun to serve, and do not end yet. */
     public List<String> served() {
         return List.copyOf(cluster.observer().view(name()).served);
+    }
+
+    /** Sends a probe to the SQL server of a virtual cluster; it is lost if none runs here. */
+    public void probe(String virtualCluster, TenantServerProtocol.Probe probe) {
+        process.ifPresent(system -> ActorRefResolver.get(system)
+                .resolveActorRef(system.address() + "/user/virtual-clusters/" + virtualCluster)
+                .tell(probe));
     }
 
     /** Makes the SQL server of a virtual cluster on this node fail; tells later whether it has. */

@@ -15,6 +15,8 @@ import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.JobTable;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.zone.ZoneTable;
@@ -99,7 +101,8 @@ public final class StoredTables {
                 .findFirst();
     }
 
-    private Stream<TenantRecord> tenants() {
+    /** The virtual clusters by id, without those that were dropped. */
+    public Stream<TenantRecord> tenants() {
         return rows(SystemTables.tenants()).entrySet().stream()
                 .map(row ->
                         TenantRecord.decode(SystemTables.tenantOf(row.getKey()), row.getValue()))
@@ -128,7 +131,15 @@ public final class StoredTables {
         return new SpanConfigs(read.defaults(), wanted);
     }
 
-    private CatalogSnapshot catalogOf(TenantId tenant) {
+    /** The jobs of a virtual cluster, by id. */
+    public Stream<JobRecord> jobsOf(TenantId tenant) {
+        JobTable table = new JobTable(tenant);
+        return rows(JobTable.span(tenant)).entrySet().stream()
+                .map(row -> table.read(row.getKey(), row.getValue()));
+    }
+
+    /** The databases and tables of a virtual cluster. */
+    public CatalogSnapshot catalogOf(TenantId tenant) {
         return DescriptorCodec.catalog(List.copyOf(
                 rows(CatalogKeys.descriptors(TenantKeys.prefix(tenant))).values()));
     }

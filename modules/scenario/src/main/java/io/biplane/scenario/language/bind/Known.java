@@ -249,7 +249,7 @@ record Known(
     }
 
     private Target group(Target.Group written) {
-        boolean isOfOne = written.kind() == Target.GroupKind.LIVENESS_QUORUM;
+        boolean isOfOne = written.kind().isQuorum();
         if (written.cluster().isEmpty() && !isOfOne) {
             return written;
         }

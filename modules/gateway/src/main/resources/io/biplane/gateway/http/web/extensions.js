@@ -1,0 +1,1 @@
+// Imports the modules that add panels through slots.js.

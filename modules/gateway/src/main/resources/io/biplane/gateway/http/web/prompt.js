@@ -1,0 +1,60 @@
+// The demo's prompt. A statement goes to the virtual cluster that is shown in front of it.
+import { html, useEffect, useLayoutEffect, useRef, useState } from './lib.js';
+import { send, store, update } from './store.js';
+
+export function Prompt({ state }) {
+  const [chosen, choose] = useState(null);
+  const history = useRef({ lines: [], at: 0 }).current;
+  const log = useRef();
+  useEffect(() => choose(null), [state.cluster]);
+  const target = [chosen, state.cluster, state.default_target].find(name => state.names.includes(name)) ?? state.names[0];
+
+  const own = new Set(store.transcript.filter(item => item.echo).map(item => item.line));
+  const shown = store.transcript.filter(item => item.echo || item.line === 0 || own.has(item.line));
+  const failed = shown.findLast(item => item.error || item.failure);
+  useEffect(() => { if (failed) update({ outputOpen: true }); }, [failed]);
+  useLayoutEffect(() => { log.current.scrollTop = log.current.scrollHeight; }, [shown.at(-1), store.outputOpen]);
+
+  const submit = event => {
+    event.preventDefault();
+    const input = event.target.elements.line;
+    const line = input.value.trim();
+    if (!line) return;
+    input.value = '';
+    history.at = history.lines.push(line);
+    const used = /^\\vc\s+use\s+(\S+)$/.exec(line)?.[1];
+    if (state.names.includes(used)) return choose(used);
+    update({ outputOpen: true });
+    send(targeted(line, target), `${target}> ${line}`);
+  };
+  const recall = event => {
+    const move = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    if (event.key === 'Escape') update({ outputOpen: false });
+    if (!move) return;
+    event.preventDefault();
+    history.at = Math.max(0, Math.min(history.lines.length, history.at + move));
+    event.target.value = history.lines[history.at] ?? '';
+  };
+
+  return html`<footer class="dock">
+    <pre id="answers" ref=${log} hidden=${!store.outputOpen} tabindex="0" role="log" aria-label="Output">${shown.map(item => item.echo
+      ? html`<b>${item.echo}${'\n'}</b>${item.failure && html`<span class="error">${item.failure}${'\n'}</span>`}`
+      : item.text && html`<span class=${item.error ? 'error' : null}>${item.text}${'\n'}</span>`)}</pre>
+    <form id="prompt" onSubmit=${submit}>
+      <select id="target" aria-label="Virtual cluster that statements go to" value=${target} onChange=${event => choose(event.target.value)}>
+        ${state.names.map(name => html`<option key=${name} value=${name}>${name}${'>'}</option>`)}
+      </select>
+      <input id="line" name="line" aria-label="SQL statement or command" autocomplete="off" spellcheck=${false} onKeyDown=${recall}
+        placeholder=${'SQL as root, \\fault kill n2, or \\? for help'} />
+      <button class="primary">Run</button>
+      <button type="button" aria-expanded=${store.outputOpen} aria-controls="answers"
+        onClick=${() => update({ outputOpen: !store.outputOpen })}>${store.outputOpen ? 'Hide output' : 'Output'}</button>
+    </form>
+  </footer>`;
+}
+
+/** The line with its target spelled out, since the terminal's prompt has a target of its own. */
+function targeted(line, target) {
+  if (/^\\load\s+(start|stop)$/.test(line)) return `${line} ${target}`;
+  return line.startsWith('\\') ? line : `\\vc in ${target} ${line}`;
+}
