@@ -53,6 +53,7 @@ import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.job.GcJob;
 import io.biplane.sqlserver.job.MigrationJob;
+import io.biplane.sqlserver.job.SchemaChangeJob;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.sqlserver.port.PostgresPort;
 import io.biplane.sqlserver.tenant.TenantServerSetup;
@@ -297,6 +298,7 @@ final class NodeParts {
                         new RestoreJob(),
                         new ReaderJob(),
                         new GcJob(),
+                        new SchemaChangeJob(SqlCostModel.defaults().rowNanos()),
                         new MigrationJob(),
                         new ProducerJob(),
                         new IngestionJob()));

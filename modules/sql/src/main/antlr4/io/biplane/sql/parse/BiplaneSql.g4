@@ -23,6 +23,7 @@ statement
     | dropTable
     | createIndex
     | dropIndex
+    | tableChange
     | showTables
     | databaseStatement
     | showRanges
@@ -91,7 +92,7 @@ selectItem
 
 queryWord : CLOSE | CURSOR | DECLARE | EXCLUDE | FOLLOWING | MOVE | PRECEDING ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | queryWord | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | alterWord | queryWord | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -216,14 +217,48 @@ constraintTiming : NOT? DEFERRABLE | INITIALLY (IMMEDIATE | IDENTIFIER) ;
 constraintWord : CONSTRAINTS | GENERATED | IDENTITY | MATCH_WORD | NO | OVERRIDING ;
 
 createIndex
-    : CREATE UNIQUE? INDEX (IF NOT EXISTS)? name? ON tableName indexColumns storing? where?
+    : CREATE UNIQUE? INDEX CONCURRENTLY? (IF NOT EXISTS)? index=name? ON ONLY? tableName (USING method=name)?
+      indexColumns storing? where?
     ;
 
 indexColumns : LPAREN indexColumn (COMMA indexColumn)* RPAREN ;
 indexColumn : name (ASC | DESC)? ;
 storing : (STORING | INCLUDE) nameList ;
 
-dropIndex : DROP INDEX (IF EXISTS)? (tableName AT_SIGN)? name (CASCADE | RESTRICT)? ;
+dropIndex : DROP INDEX CONCURRENTLY? (IF EXISTS)? indexName (COMMA indexName)* (CASCADE | RESTRICT)? ;
+
+indexName : (table=tableName AT_SIGN)? index=tableName ;
+
+/** RESTART, CONTINUE, VALID and DATA are matched as names. */
+tableChange
+    : ALTER TABLE (IF EXISTS)? ONLY? tableName (RENAME TO newName=name | alterAction (COMMA alterAction)*)
+    | ALTER INDEX (IF EXISTS)? indexName (RENAME TO newName=name | otherAction)
+    | TRUNCATE TABLE? ONLY? tableName (COMMA ONLY? tableName)* (counters=name IDENTITY)? (CASCADE | RESTRICT)?
+    ;
+
+alterAction
+    : ADD tableConstraint (NOT valid=name)?
+    | ADD COLUMN? (IF NOT EXISTS)? columnDefinition
+    | DROP (CONSTRAINT | COLUMN)? (IF EXISTS)? subject=name (CASCADE | RESTRICT)?
+    | RENAME (CONSTRAINT | COLUMN)? subject=name TO newName=name
+    | VALIDATE CONSTRAINT subject=name
+    | ALTER COLUMN? subject=name columnAction
+    | otherAction
+    ;
+
+columnAction
+    : SET DEFAULT expr
+    | DROP DEFAULT
+    | (SET | DROP) NOT NULL
+    | (SET data=name)? TYPE typeName (USING expr)?
+    | (ADD | DROP)? otherAction
+    ;
+
+/** An action of PostgreSQL that is answered with 0A000. */
+otherAction : (IDENTIFIER | SET | RESET | CLUSTER | GENERATED | IDENTITY | NO | OF | PARTITION) (~(SEMICOLON | COMMA | LPAREN | RPAREN) | parenthesized)* ;
+parenthesized : LPAREN (~(LPAREN | RPAREN) | parenthesized)* RPAREN ;
+
+alterWord : ADD | COLUMN | CONCURRENTLY | TRUNCATE | TYPE | VALIDATE ;
 
 dropTable : DROP TABLE (IF EXISTS)? tableName (COMMA tableName)* (CASCADE | RESTRICT)? ;
 
@@ -669,6 +704,7 @@ nonReserved
     | queryWord | FETCH | NATURAL | WINDOW
     | RELEASE | SAVEPOINT
     | constraintWord
+    | alterWord
     | BACKUP | BACKUPS | RESTORE
     | jobWord | statusWord | replicationWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
@@ -684,6 +720,7 @@ CLOSE : 'close' ; CURSOR : 'cursor' ; DECLARE : 'declare' ; FETCH : 'fetch' ; MO
 EXCLUDE : 'exclude' ; FOLLOWING : 'following' ; NATURAL : 'natural' ; PRECEDING : 'preceding' ; WINDOW : 'window' ;
 DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 CONSTRAINTS : 'constraints' ; DEFERRABLE : 'deferrable' ; FOREIGN : 'foreign' ; GENERATED : 'generated' ; IDENTITY : 'identity' ; INITIALLY : 'initially' ;
+ADD : 'add' ; COLUMN : 'column' ; CONCURRENTLY : 'concurrently' ; TRUNCATE : 'truncate' ; TYPE : 'type' ; VALIDATE : 'validate' ;
 OVERRIDING : 'overriding' ; MATCH_WORD : 'match' ; NO : 'no' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;

@@ -131,6 +131,11 @@ public interface ControlPlane {
         return Optional.empty();
     }
 
+    /** Absent without a cluster: then a session runs its schema changes itself. */
+    default Optional<SchemaJobs> schemaJobs() {
+        return Optional.empty();
+    }
+
     default DroppedData droppedData() {
         return DroppedData.KEPT;
     }

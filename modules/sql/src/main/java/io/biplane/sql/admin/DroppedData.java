@@ -1,6 +1,5 @@
 package io.biplane.sql.admin;
 
-import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
@@ -9,6 +8,7 @@ import io.biplane.sql.exec.Promise;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Arranges, in the transaction that drops an object, that its rows are cleared after
@@ -29,5 +29,14 @@ public interface DroppedData {
         return Promise.ready(true);
     }
 
-    default void index(KvTransaction transaction, TableDescriptor table, IndexDescriptor index) {}
+    default void index(KvTransaction transaction, TableDescriptor table, long id, String name) {}
+
+    /**
+     * Moves the zone configurations of secondary indexes to the indexes that replace them.
+     *
+     * @param newIds by the ids of the old indexes
+     */
+    default Promise<?> replaced(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
+        return Promise.ready(true);
+    }
 }

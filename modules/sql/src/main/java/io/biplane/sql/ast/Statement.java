@@ -142,8 +142,7 @@ public sealed interface Statement
     /** Statements that read or change the catalog. */
     sealed interface Schema extends Statement
             permits CreateTable,
-                    CreateIndex,
-                    DropIndex,
+                    TableChange,
                     DropTable,
                     ShowTables,
                     DatabaseChange,
@@ -196,10 +195,20 @@ public sealed interface Statement
     record IndexColumn(Name name, boolean isDescending) {}
 
     record CreateIndex(boolean isIfNotExists, TableName table, IndexDefinition index)
-            implements Schema {}
+            implements TableChange {
+        @Override
+        public String tag() {
+            return "CREATE INDEX";
+        }
+    }
 
-    /** @param table absent where the index's name has to be enough */
-    record DropIndex(boolean isIfExists, Optional<TableName> table, Name index) implements Schema {}
+    record DropIndex(boolean isIfExists, TableChange.IndexName index, boolean isCascade)
+            implements TableChange {
+        @Override
+        public String tag() {
+            return "DROP INDEX";
+        }
+    }
 
     record ColumnDefinition(
             Name name,

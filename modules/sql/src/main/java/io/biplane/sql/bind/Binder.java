@@ -114,13 +114,21 @@ public final class Binder {
                 (value, parameters) -> ChangeBinder.bindDefault(value, column, parameters));
     }
 
+    /** The stored DEFAULT expression of a column that has one. */
+    public static Scalar columnDefault(ColumnDescriptor column) {
+        return ChangeBinder.bindDefault(
+                ChangeBinder.parse(column.defaultSql().orElseThrow()),
+                column,
+                new Parameters(0, List.of()));
+    }
+
     /** The predicate of one of {@code table}'s indexes, over its columns. */
     public static Scalar indexPredicate(TableDescriptor table, String sql) {
         return indexPredicate(table, ChangeBinder.parse(sql), new Parameters(0, List.of()));
     }
 
     private static Scalar indexPredicate(TableDescriptor table, Expr expr, Parameters parameters) {
-        Scope scope = Scope.of(table, List.of("public"), table.name());
+        Scope scope = Scope.ofStored(table);
         AggregateCollector aggregates = AggregateCollector.none("index predicates");
         return new ExprBinder(scope, parameters, aggregates).condition(expr, "WHERE");
     }

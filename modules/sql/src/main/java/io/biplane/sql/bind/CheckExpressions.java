@@ -44,7 +44,7 @@ public final class CheckExpressions {
     }
 
     static Scalar bind(TableDescriptor table, Expr condition, Parameters parameters) {
-        Scope scope = Scope.of(table, List.of("public"), table.name());
+        Scope scope = Scope.ofStored(table);
         return new ExprBinder(scope, parameters, AggregateCollector.none("check constraints"))
                 .condition(condition, "CHECK");
     }

@@ -4,7 +4,7 @@ import io.biplane.base.key.Key;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
-import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
@@ -16,6 +16,7 @@ import io.biplane.sql.error.SqlState;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -91,22 +92,49 @@ public final class IndexNames {
         return table;
     }
 
-    /** The table with the index; 42702 if several have one of that name and none is meant. */
+    /**
+     * The table with the index, which may be its primary one; 42702 if several have one of that
+     * name.
+     */
     public static Optional<TableDescriptor> owner(
-            CatalogSnapshot catalog, String database, Statement.DropIndex drop) {
-        Name index = drop.index();
-        if (drop.table().isPresent()) {
-            TableDescriptor table =
-                    TableNames.resolve(catalog, database, drop.table().get());
-            return Optional.of(table).filter(known -> known.index(index.text()).isPresent());
+            CatalogSnapshot catalog, String database, TableChange.IndexName index) {
+        String name = index.name().text();
+        Collection<TableDescriptor> candidates = index.table().isPresent()
+                ? List.of(TableNames.resolve(catalog, database, index.table().get()))
+                : catalog.tables();
+        return onlyOwner(
+                candidates.stream()
+                        .filter(table -> table.index(name).isPresent()
+                                || table.primaryKeyName().equals(name))
+                        .filter(table -> index.table().isPresent()
+                                || isBeside(catalog, database, index.path(), table))
+                        .toList(),
+                index.name());
+    }
+
+    /** Whether the qualifiers of an index's name lead to {@code table}. */
+    private static boolean isBeside(
+            CatalogSnapshot catalog,
+            String database,
+            Query.TableName index,
+            TableDescriptor table) {
+        List<String> parts = new ArrayList<>(index.parts());
+        parts.set(parts.size() - 1, table.name());
+        return tableIfExists(catalog, database, new Query.TableName(parts, index.position()))
+                .filter(found -> found.id() == table.id())
+                .isPresent();
+    }
+
+    /** For IF EXISTS. */
+    public static Optional<TableDescriptor> tableIfExists(
+            CatalogSnapshot catalog, String database, Query.TableName name) {
+        try {
+            return Optional.of(TableNames.resolve(catalog, database, name));
+        } catch (SqlException failure) {
+            if (failure.error().state() != SqlState.UNDEFINED_TABLE) {
+                throw failure;
+            }
+            return Optional.empty();
         }
-        List<TableDescriptor> owners =
-                catalog
-                        .tables(TableNames.database(catalog, new Name(database, 0))
-                                .id())
-                        .stream()
-                        .filter(table -> table.index(index.text()).isPresent())
-                        .toList();
-        return onlyOwner(owners, index);
     }
 }

@@ -78,11 +78,27 @@ final class Scope {
         this.frame = frame;
     }
 
+    /** A column that is not public keeps its place, and has no name. */
     static Scope of(TableDescriptor table, List<String> path, String alias) {
+        return of(table, path, alias, false);
+    }
+
+    /** For an expression in the table's descriptor, which may use columns in any state. */
+    static Scope ofStored(TableDescriptor table) {
+        return of(table, List.of("public"), table.name(), true);
+    }
+
+    private static Scope of(
+            TableDescriptor table, List<String> path, String alias, boolean seesAll) {
         List<Entry> entries = new ArrayList<>(table.columns().size());
         for (ColumnDescriptor column : table.columns()) {
-            entries.add(
-                    new Entry(path, alias, column.name(), column.type().base(), column.isHidden()));
+            boolean isSeen = seesAll || column.isPublic();
+            entries.add(new Entry(
+                    path,
+                    alias,
+                    isSeen ? column.name() : "",
+                    column.type().base(),
+                    column.isHidden() || !isSeen));
         }
         return new Scope(entries, Optional.empty());
     }

@@ -310,6 +310,13 @@ public final class DescriptorCodec {
         }
     }
 
+    /**
+     * False if {@code bytes} are certainly not a table with a pending change. Nothing is decoded.
+     */
+    public static boolean mayHaveChange(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == FORMAT_WITH_SECTIONS;
+    }
+
     /** The version of the descriptor in {@code bytes}; fails with XX001 when they hold none. */
     public static long version(byte[] bytes) {
         format(bytes);

@@ -2,6 +2,7 @@ package io.biplane.sql.catalog;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /**
  * One secondary index.
@@ -29,9 +30,12 @@ public record IndexDescriptor(
         stored = List.copyOf(stored);
     }
 
-    /** Whether it is unique over all rows, by just these positions, which are ascending. */
+    /**
+     * Whether it is public and unique over all rows, by just these positions, which are ascending.
+     */
     public boolean isUniqueOver(List<Integer> ordinals) {
         return isUnique
+                && isReadable()
                 && predicateSql.isEmpty()
                 && columns.stream().map(Column::ordinal).sorted().toList().equals(ordinals);
     }
@@ -41,9 +45,32 @@ public record IndexDescriptor(
         return state == ElementState.PUBLIC;
     }
 
-    /** The same, for queries to use or not. */
-    public IndexDescriptor readable(boolean isNow) {
-        return withState(isNow ? ElementState.PUBLIC : ElementState.WRITE_ONLY);
+    /** Positions in the table of its key columns, in key order. */
+    public List<Integer> ordinals() {
+        return columns.stream().map(Column::ordinal).toList();
+    }
+
+    public IndexDescriptor withId(long newId) {
+        return new IndexDescriptor(newId, name, columns, stored, isUnique, predicateSql, state);
+    }
+
+    public IndexDescriptor withPredicate(Optional<String> sql) {
+        return new IndexDescriptor(id, name, columns, stored, isUnique, sql, state);
+    }
+
+    /** The same after the table's columns have moved. */
+    public IndexDescriptor withOrdinals(IntUnaryOperator moved) {
+        return new IndexDescriptor(
+                id,
+                name,
+                columns.stream()
+                        .map(column -> new Column(
+                                moved.applyAsInt(column.ordinal()), column.isDescending()))
+                        .toList(),
+                stored.stream().map(moved::applyAsInt).toList(),
+                isUnique,
+                predicateSql,
+                state);
     }
 
     public IndexDescriptor withState(ElementState newState) {

@@ -76,19 +76,25 @@ public final class StoredIndex {
         for (int i = 0; i < table.columns().size(); i++) {
             all.add(i);
         }
-        return new StoredIndex(
+        StoredIndex primary = new StoredIndex(
                 table,
                 table.primaryKeyName(),
                 KeyEncoding.indexPrefix(tenantPrefix, table.id(), table.primaryIndexId()),
                 ascending(table.keyOrdinals()),
                 all,
                 new int[0]);
+        // A delete-only column is read, so that its index entries can be found, and not written.
+        for (int i = 0; i < table.columns().size(); i++) {
+            primary.isInValue[i] &= table.column(i).state() != ElementState.DELETE_ONLY;
+        }
+        return primary;
     }
 
     static StoredIndex secondary(Key tenantPrefix, TableDescriptor table, IndexDescriptor index) {
         List<IndexDescriptor.Column> key = new ArrayList<>(index.columns());
         List<Integer> stored = new ArrayList<>(index.stored());
-        List<Integer> missing = new ArrayList<>(table.keyOrdinals());
+        List<Integer> missing = new ArrayList<>(
+                table.otherKeyOf(index).map(IndexDescriptor::ordinals).orElse(table.keyOrdinals()));
         missing.removeIf(ordinal -> key.stream().anyMatch(column -> column.ordinal() == ordinal));
         if (index.isUnique()) {
             stored.addAll(missing);
@@ -215,7 +221,11 @@ public final class StoredIndex {
         KeyReader reader = new KeyReader(value, 0);
         int next = 0;
         while (!reader.isAtEnd()) {
-            next = ordinal(reader.varint(), next);
+            long columnId = reader.varint();
+            if (columnId >= table.nextColumnId()) {
+                break; // added while this read was under way
+            }
+            next = ordinal(columnId, next);
             row[next] = kinds[next].readValue(reader);
             next++;
         }

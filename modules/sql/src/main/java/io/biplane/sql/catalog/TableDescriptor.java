@@ -22,6 +22,7 @@ import java.util.OptionalInt;
  * @param nextColumnId above the ids of all columns there are and were; raised to that if it is not
  * @param primaryIndexId of the index that holds whole rows
  * @param primaryKeyName of that index and its constraint
+ * @param change the schema change that it is in the middle of
  */
 public record TableDescriptor(
         long id,
@@ -37,7 +38,8 @@ public record TableDescriptor(
         long primaryIndexId,
         String primaryKeyName,
         Constraints constraints,
-        ObjectInfo info) {
+        ObjectInfo info,
+        Optional<PendingChange> change) {
     /** The {@link #databaseId} of a system table whose rows do not depend on a database. */
     public static final long NO_DATABASE = 0;
 
@@ -72,7 +74,8 @@ public record TableDescriptor(
                 KeyEncoding.PRIMARY_INDEX_ID,
                 name + "_pkey",
                 Constraints.NONE,
-                ObjectInfo.NONE);
+                ObjectInfo.NONE,
+                Optional.empty());
     }
 
     /** A table of {@code defaultdb} without secondary indexes. */
@@ -136,8 +139,30 @@ public record TableDescriptor(
         return next().indexes(fewer).build();
     }
 
+    /** The public index called {@code indexName}. */
     public Optional<IndexDescriptor> index(String indexName) {
-        return indexes.stream().filter(index -> index.name().equals(indexName)).findFirst();
+        return indexes.stream()
+                .filter(index -> index.isReadable() && index.name().equals(indexName))
+                .findFirst();
+    }
+
+    /**
+     * While the primary key is being changed: the index of whole rows that the entries of
+     * {@code index} lead to, if that is not the primary one.
+     */
+    public Optional<IndexDescriptor> otherKeyOf(IndexDescriptor index) {
+        return change.flatMap(PendingChange::otherKey)
+                .filter(key -> key.secondaryIds().contains(index.id()))
+                .flatMap(key -> indexes.stream()
+                        .filter(other -> other.id() == key.indexId())
+                        .findFirst());
+    }
+
+    /** Whether a write must have a value for the column, also if queries cannot rely on that. */
+    public boolean rejectsNull(int ordinal) {
+        ColumnDescriptor column = columns.get(ordinal);
+        return !column.isNullable()
+                || (change.isPresent() && change.get().rejectsNull(column.id()));
     }
 
     /** The position of the public column called {@code columnName}. */
@@ -210,6 +235,7 @@ public record TableDescriptor(
         private String primaryKeyName;
         private Constraints constraints;
         private ObjectInfo info;
+        private Optional<PendingChange> change;
 
         private Builder(TableDescriptor table) {
             id = table.id;
@@ -226,6 +252,7 @@ public record TableDescriptor(
             primaryKeyName = table.primaryKeyName;
             constraints = table.constraints;
             info = table.info;
+            change = table.change;
         }
 
         public Builder id(long value) {
@@ -298,6 +325,11 @@ public record TableDescriptor(
             return this;
         }
 
+        public Builder change(Optional<PendingChange> value) {
+            change = value;
+            return this;
+        }
+
         public TableDescriptor build() {
             return new TableDescriptor(
                     id,
@@ -313,7 +345,8 @@ public record TableDescriptor(
                     primaryIndexId,
                     primaryKeyName,
                     constraints,
-                    info);
+                    info,
+                    change);
         }
     }
 }

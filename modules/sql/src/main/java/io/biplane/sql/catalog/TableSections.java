@@ -8,6 +8,7 @@ import io.biplane.sql.types.KeyEncoding;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The optional parts of a table descriptor, in stored descriptors and in encoded plans. Each is a
@@ -21,7 +22,8 @@ public final class TableSections {
         STATES,
         PRIMARY_INDEX,
         CONSTRAINTS,
-        INFO
+        INFO,
+        CHANGE
     }
 
     private TableSections() {}
@@ -59,6 +61,7 @@ public final class TableSections {
         if (!table.info().equals(ObjectInfo.NONE)) {
             put(out, Tag.INFO, table.info().encode());
         }
+        table.change().ifPresent(change -> put(out, Tag.CHANGE, change.encode()));
         return out.toBytes();
     }
 
@@ -92,6 +95,7 @@ public final class TableSections {
             }
             case PRIMARY_INDEX -> builder.primaryIndexId(in.varint()).primaryKeyName(in.text());
             case CONSTRAINTS -> builder.constraints(Constraints.decode(body));
+            case CHANGE -> builder.change(Optional.of(PendingChange.decode(in)));
             case INFO -> builder.info(ObjectInfo.decode(body));
         };
     }

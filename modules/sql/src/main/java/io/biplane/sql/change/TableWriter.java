@@ -55,7 +55,7 @@ final class TableWriter {
     void checkNotNull(Object[] row) {
         for (int i = 0; i < row.length; i++) {
             ColumnDescriptor column = table.descriptor().column(i);
-            if (row[i] == Null.NULL && !column.isNullable()) {
+            if (row[i] == Null.NULL && table.descriptor().rejectsNull(i)) {
                 throw SqlError.of(
                                 SqlState.NOT_NULL_VIOLATION,
                                 "null value in column \"" + column.name()

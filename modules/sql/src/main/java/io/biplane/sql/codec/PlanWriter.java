@@ -138,7 +138,8 @@ final class PlanWriter {
         TableDescriptor table = index.table();
         int place = 0;
         for (int i = 0; i < table.indexes().size(); i++) {
-            if (table.indexes().get(i).name().equals(index.name())) {
+            if (table.indexes().get(i).isReadable()
+                    && table.indexes().get(i).name().equals(index.name())) {
                 place = i + 1;
             }
         }

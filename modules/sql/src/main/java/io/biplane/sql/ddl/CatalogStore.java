@@ -6,9 +6,7 @@ import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
-import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
-import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -53,6 +51,10 @@ public final class CatalogStore {
 
     public CatalogStore(Key tenantPrefix) {
         this.tenantPrefix = tenantPrefix;
+    }
+
+    Key tenantPrefix() {
+        return tenantPrefix;
     }
 
     /** All databases and tables as {@code transaction} sees them. */
@@ -244,45 +246,6 @@ public final class CatalogStore {
     void change(KvTransaction transaction, TableDescriptor table) {
         transaction.put(
                 CatalogKeys.descriptor(tenantPrefix, table.id()), DescriptorCodec.encode(table));
-    }
-
-    /**
-     * Whether a table that {@code transaction} has made has no rows. Nobody else can have written
-     * any, and a read of its range could not be validated by a commit in that of the descriptors.
-     */
-    boolean isOwnEmpty(KvTransaction transaction, TableDescriptor table) {
-        return !transaction.buffersValueIn(
-                new StoredTable(tenantPrefix, table).primary().span());
-    }
-
-    /** Whether {@code table} has no rows; at commit it still has none. */
-    Promise<Boolean> isEmpty(KvTransaction transaction, TableDescriptor table) {
-        return anyRow(
-                        transaction,
-                        new StoredTable(tenantPrefix, table).primary().span())
-                .map(found -> !found);
-    }
-
-    /** Whether neither {@code table} nor an index of it has anything. */
-    Promise<Boolean> isEmpty(
-            KvTransaction transaction, TableDescriptor table, IndexDescriptor index) {
-        Span entries = new StoredTable(tenantPrefix, table)
-                .secondary()
-                .get(table.indexes().indexOf(index))
-                .span();
-        return isEmpty(transaction, table)
-                .flatMap(isEmpty -> isEmpty
-                        ? anyRow(transaction, entries).map(found -> !found)
-                        : Promise.ready(false));
-    }
-
-    private Promise<Boolean> anyRow(KvTransaction transaction, Span span) {
-        return transaction.scan(span, 1, false).flatMap(page -> {
-            boolean isDone = !page.rows().isEmpty() || page.resume().isEmpty();
-            return isDone
-                    ? Promise.ready(!page.rows().isEmpty())
-                    : anyRow(transaction, page.resume().get());
-        });
     }
 
     void drop(KvTransaction transaction, long tableId, QualifiedName name) {

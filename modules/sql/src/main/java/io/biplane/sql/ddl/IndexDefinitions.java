@@ -21,15 +21,9 @@ import java.util.List;
 final class IndexDefinitions {
     private IndexDefinitions() {}
 
-    /**
-     * {@code table} with the index, for queries to use or not; 42703, 42701, 42P07 or 0A000 if it
-     * cannot be.
-     */
+    /** {@code table} with the index, public; 42703, 42701, 42P07 or 0A000 if it cannot be. */
     static TableDescriptor add(
-            TableDescriptor table,
-            IndexDefinition index,
-            boolean isReadable,
-            TextSettings settings) {
+            TableDescriptor table, IndexDefinition index, TextSettings settings) {
         List<IndexDescriptor.Column> columns = new ArrayList<>();
         for (IndexColumn column : index.columns()) {
             int ordinal = ordinal(table, column.name());
@@ -47,12 +41,7 @@ final class IndexDefinitions {
             stored.add(ordinal(table, name));
         }
         String name = index.name().map(Name::text).orElseGet(() -> madeUp(table, index));
-        if (table.index(name).isPresent() || name.equals(table.primaryKeyName())) {
-            throw new SqlException(
-                    SqlState.DUPLICATE_TABLE,
-                    "index with name \"" + name + "\" already exists",
-                    index.name().map(Name::position).orElse(index.position()));
-        }
+        checkNameFree(table, name, index.name().map(Name::position).orElse(index.position()));
         return table.with(new IndexDescriptor(
                 table.nextIndexId(),
                 name,
@@ -60,7 +49,17 @@ final class IndexDefinitions {
                 stored,
                 index.isUnique(),
                 index.where().map(where -> Binder.indexPredicateSql(where, table, settings)),
-                isReadable ? ElementState.PUBLIC : ElementState.WRITE_ONLY));
+                ElementState.PUBLIC));
+    }
+
+    /** Fails with 42P07 if an index of the table has the name. */
+    static void checkNameFree(TableDescriptor table, String name, int position) {
+        if (table.index(name).isPresent() || name.equals(table.primaryKeyName())) {
+            throw new SqlException(
+                    SqlState.DUPLICATE_TABLE,
+                    "index with name \"" + name + "\" already exists",
+                    position);
+        }
     }
 
     private static int ordinal(TableDescriptor table, Name column) {

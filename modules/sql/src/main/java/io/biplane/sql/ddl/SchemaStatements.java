@@ -1,15 +1,14 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
-import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
@@ -24,140 +23,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
 
-/**
- * Runs statements on tables themselves. State: what the last change was.
- *
- * <p>Indexes are made while a table is empty. A server that has not seen the index may still write
- * rows, so a statement on its own looks for rows twice: before the change, and when all servers
- * keep the index ({@link #isHalfDone}).
- */
+/** Creates, drops and shows tables and databases. {@link TableChanges} changes existing tables. */
 public final class SchemaStatements {
     /** A result as a table. */
     public record Table(List<Output> outputs, List<Object[]> rows) {}
 
     private final CatalogStore store;
-    private final IndexStatements indexes;
     private final Set<Long> made;
 
     /**
-     * For a statement within a larger transaction.
-     *
-     * @param made ids of the tables that it has made, which nobody else knows; this adds to them
+     * @param made ids of the tables that the transaction has made, which nobody else knows; this
+     *     adds to them
      */
     public SchemaStatements(CatalogStore store, Set<Long> made) {
-        this(store, Optional.empty(), made);
-    }
-
-    /**
-     * For a statement on its own.
-     *
-     * @param looks tells whether a table has no rows
-     */
-    public SchemaStatements(CatalogStore store, Function<TableDescriptor, Promise<Boolean>> looks) {
-        this(store, Optional.of(looks), new TreeSet<>());
-    }
-
-    private SchemaStatements(
-            CatalogStore store,
-            Optional<Function<TableDescriptor, Promise<Boolean>>> looks,
-            Set<Long> made) {
         this.store = store;
         this.made = made;
-        this.indexes = new IndexStatements(store, looks, made);
-    }
-
-    /** Whether the last change has an index to be finished once all servers know of it. */
-    public boolean isHalfDone() {
-        return indexes.halfDone().isPresent();
-    }
-
-    /**
-     * Whether a new index has all rows: there are none, and no entries either, as a row may have
-     * been deleted by who did not know that it had one. One that is dropped needs none.
-     */
-    public Promise<Boolean> isWhole(KvTransaction transaction) {
-        IndexStatements.HalfDone half = indexes.halfDone().orElseThrow();
-        return half.isNew()
-                ? store.isEmpty(transaction, half.table(), half.index())
-                : Promise.ready(true);
-    }
-
-    /** Whether {@code table} has no rows now. */
-    public Promise<Boolean> isEmpty(TableDescriptor table, KvTransaction transaction) {
-        return store.isEmpty(transaction, table);
-    }
-
-    /** What the second half has come to. */
-    public enum Finish {
-        DONE,
-        /** A new index cannot be used. It has gone again, unless another statement has made it. */
-        LACKED_ROWS,
-        /**
-         * Another has changed the table, so servers may read the index that is to go: all have to
-         * know of the table once more.
-         */
-        HALF_DONE
-    }
-
-    /**
-     * What a try of the second half has come to.
-     *
-     * @param version of the table which servers are told of next, if it is {@link Finish#HALF_DONE}
-     */
-    public record Finishing(Finish finish, long version) {}
-
-    /** The version of the table that the first half has left. */
-    public long halfDoneVersion() {
-        return indexes.halfDone().orElseThrow().table().version();
-    }
-
-    /**
-     * Does the second half, if the table and the index are still there.
-     *
-     * @param isWhole whether queries may use a new index; else it goes again, unless another has
-     *     found it whole before
-     * @param known version of the table that all servers know, or a later one
-     */
-    public Promise<Finishing> finish(
-            boolean isWhole, long known, KvTransaction transaction, DroppedData dropped) {
-        IndexStatements.HalfDone half = indexes.halfDone().orElseThrow();
-        Finishing usual = new Finishing(isWhole ? Finish.DONE : Finish.LACKED_ROWS, known);
-        return store.load(transaction).map(catalog -> {
-            Optional<TableDescriptor> table = catalog.table(half.table().id());
-            Optional<IndexDescriptor> index = table.stream()
-                    .flatMap(now -> now.indexes().stream())
-                    .filter(one -> one.id() == half.index().id())
-                    .findFirst();
-            // Another's index may keep rows unique, and is not this statement's to take away.
-            if (half.isAdopted()
-                    && !index.map(one -> isWhole || one.isReadable()).orElse(false)) {
-                return new Finishing(Finish.LACKED_ROWS, known);
-            }
-            if (index.isEmpty()) {
-                return usual;
-            }
-            if (index.get().isReadable()) {
-                if (half.isNew()) {
-                    return new Finishing(Finish.DONE, known);
-                }
-                TableDescriptor unread = table.get().replacing(index.get().readable(false));
-                store.change(transaction, unread);
-                return new Finishing(Finish.HALF_DONE, unread.version());
-            }
-            if (half.isNew() && isWhole) {
-                store.change(transaction, table.get().replacing(index.get().readable(true)));
-            } else if (table.get().version() == known) {
-                store.change(transaction, table.get().without(index.get().name()));
-                dropped.index(transaction, table.get(), index.get());
-            } else {
-                // A version in between may have had it readable.
-                return new Finishing(Finish.HALF_DONE, table.get().version());
-            }
-            return usual;
-        });
     }
 
     /** Whether {@code statement} changes the catalog. */
@@ -166,8 +47,7 @@ public final class SchemaStatements {
                 || statement instanceof PrivilegeStatement.Change
                 || statement instanceof Statement.CreateTable
                 || statement instanceof Statement.DropTable
-                || statement instanceof Statement.CreateIndex
-                || statement instanceof Statement.DropIndex;
+                || statement instanceof TableChange;
     }
 
     /** Whether a change replaces or drops a descriptor that servers may have leased. */
@@ -193,12 +73,6 @@ public final class SchemaStatements {
         }
         if (statement instanceof Statement.DropDatabase drop) {
             return new DatabaseStatements(store).drop(drop, transaction, session);
-        }
-        if (statement instanceof Statement.CreateIndex create) {
-            return indexes.create(create, transaction, session);
-        }
-        if (statement instanceof Statement.DropIndex drop) {
-            return indexes.drop(drop, transaction, session.database());
         }
         throw new InvariantViolation("no change: " + statement);
     }

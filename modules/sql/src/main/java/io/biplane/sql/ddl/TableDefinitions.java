@@ -34,12 +34,7 @@ final class TableDefinitions {
      */
     static TableDescriptor describe(Statement.CreateTable create, long id, TextSettings settings) {
         List<ColumnDescriptor> columns = new ArrayList<>();
-        if (create.columns().size() > COLUMNS_MAX) {
-            throw new SqlException(
-                    SqlState.TOO_MANY_COLUMNS,
-                    "tables can have at most " + COLUMNS_MAX + " columns",
-                    create.name().position());
-        }
+        checkColumnCount(create.columns().size(), create.name().position());
         for (Statement.ColumnDefinition definition : create.columns()) {
             if (ordinal(columns, definition.name().text()) >= 0) {
                 throw new SqlException(
@@ -71,7 +66,7 @@ final class TableDefinitions {
             }
         }
         for (Statement.IndexDefinition index : create.indexes()) {
-            table = IndexDefinitions.add(table, index, true, settings);
+            table = IndexDefinitions.add(table, index, settings);
         }
         for (ConstraintDefinition constraint : create.constraints()) {
             if (constraint instanceof ConstraintDefinition.Check check) {
@@ -82,7 +77,16 @@ final class TableDefinitions {
         return table;
     }
 
-    private static ColumnDescriptor column(
+    static void checkColumnCount(int count, int position) {
+        if (count > COLUMNS_MAX) {
+            throw new SqlException(
+                    SqlState.TOO_MANY_COLUMNS,
+                    "tables can have at most " + COLUMNS_MAX + " columns",
+                    position);
+        }
+    }
+
+    static ColumnDescriptor column(
             Statement.ColumnDefinition definition,
             int id,
             List<Name> primaryKey,

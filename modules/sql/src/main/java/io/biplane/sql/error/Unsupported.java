@@ -40,11 +40,9 @@ public enum Unsupported {
     DESCENDING_KEY(
             "DESC in a primary key", "Leave it out: keys are read in both directions alike."),
     INTERVAL_FIELD("a field after an interval", "Write the unit into the text: INTERVAL '1 day'."),
-    INDEX_WITH_ROWS(
-            "%s on a table with rows", "Create the index with the table, or before its first row."),
-    INDEX_IN_TRANSACTION(
-            "%s in a transaction that has not made the table",
-            "Send it alone: outside BEGIN, in a message of its own."),
+    CHANGE_IN_TRANSACTION(
+            "%s in a transaction that has not created the table",
+            "Run it outside a transaction, or SET autocommit_before_ddl = on."),
     ROUTINE("a user-defined function or procedure", "Write its statements in the application."),
     TRIGGER("a trigger", "Make its changes in the application, in the same transaction."),
     PARTITION("table partitioning", "Leave it out: tables are split into ranges automatically."),

@@ -3,9 +3,25 @@ package io.biplane.sql.exec;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 
 /** How a commit ended. Everything but {@link Committed} left no write behind. */
 public sealed interface CommitResult {
+    /** Returns {@code value} if it has committed. Otherwise throws the refusal, or 40001. */
+    default <T> T orThrow(T value) {
+        if (this instanceof Committed) {
+            return value;
+        }
+        if (this instanceof Refused refused) {
+            throw new SqlException(refused.error());
+        }
+        String reason = this instanceof Conflict conflict
+                ? conflict.reason()
+                : "a row has changed meanwhile";
+        throw new SqlException(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + reason);
+    }
+
     /**
      * Applied; {@code at} is the commit timestamp, {@link Timestamp#ZERO} for a read-only
      * transaction.

@@ -8,6 +8,7 @@ import io.biplane.sql.error.SqlError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * One key-value transaction: the port through which SQL reaches storage. The cluster implements it;
@@ -162,6 +163,17 @@ public interface KvTransaction {
 
     /** Validates and applies. A transaction without writes and guards may be answered at once. */
     Promise<CommitResult> commit();
+
+    /** Runs {@code body} and commits, or rolls back if it fails. A conflict fails with 40001. */
+    default <T> Promise<T> commitAfter(Function<KvTransaction, Promise<T>> body) {
+        return Promise.ready(this)
+                .flatMap(body)
+                .recover(error -> {
+                    rollback();
+                    return Promise.failed(error);
+                })
+                .flatMap(value -> commit().map(end -> end.orThrow(value)));
+    }
 
     /**
      * Nobody waits for the commit any more: it is not sent again, lest it overtake what its client

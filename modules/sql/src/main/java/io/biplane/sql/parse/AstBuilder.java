@@ -53,6 +53,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.CreateIndexContext create) {
             return IndexBuilder.create(create, exprs.queries().where(create.where()));
         }
+        if (kind instanceof BiplaneSqlParser.TableChangeContext change) {
+            return new AlterSyntax(exprs).build(change);
+        }
         if (kind instanceof BiplaneSqlParser.DropIndexContext drop) {
             return IndexBuilder.drop(drop);
         }

@@ -5,6 +5,7 @@ import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.IndexColumn;
 import io.biplane.sql.ast.Statement.IndexDefinition;
+import io.biplane.sql.error.SqlError;
 
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +15,15 @@ final class IndexBuilder {
     private IndexBuilder() {}
 
     static Statement create(BiplaneSqlParser.CreateIndexContext context, Optional<Expr> where) {
+        if (context.method != null && !Names.text(context.method).equals("btree")) {
+            throw SqlError.unsupported(
+                            "an index USING " + Names.text(context.method),
+                            "Create an ordinary index.",
+                            Names.position(context.method))
+                    .toException();
+        }
         IndexDefinition index = new IndexDefinition(
-                Optional.ofNullable(context.name()).map(Names::name),
+                Optional.ofNullable(context.index).map(Names::name),
                 context.UNIQUE() != null,
                 columns(context.indexColumns()),
                 storing(context.storing()),
@@ -26,10 +34,17 @@ final class IndexBuilder {
     }
 
     static Statement drop(BiplaneSqlParser.DropIndexContext context) {
+        if (context.indexName().size() > 1) {
+            throw SqlError.unsupported(
+                            "DROP INDEX of several indexes",
+                            "Use one statement for each.",
+                            Names.position(context.indexName(1)))
+                    .toException();
+        }
         return new Statement.DropIndex(
                 context.IF() != null,
-                Optional.ofNullable(context.tableName()).map(Names::table),
-                Names.name(context.name()));
+                AlterSyntax.index(context.indexName(0)),
+                context.CASCADE() != null);
     }
 
     static IndexDefinition index(

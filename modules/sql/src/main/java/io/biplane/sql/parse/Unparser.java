@@ -14,6 +14,7 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.StatusStatement;
+import io.biplane.sql.ast.TableChange;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -118,10 +119,8 @@ public final class Unparser {
                     + index.name().map(name -> " " + name(name.text())).orElse("")
                     + " ON " + table(create.table()) + columns(index);
         }
-        if (schema instanceof Statement.DropIndex drop) {
-            return "DROP INDEX " + (drop.isIfExists() ? "IF EXISTS " : "")
-                    + drop.table().map(table -> table(table) + "@").orElse("")
-                    + name(drop.index().text());
+        if (schema instanceof TableChange change) {
+            return AlterSyntax.unparse(change);
         }
         if (schema instanceof Statement.DropTable drop) {
             return "DROP TABLE " + (drop.isIfExists() ? "IF EXISTS " : "")

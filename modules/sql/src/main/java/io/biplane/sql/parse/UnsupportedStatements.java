@@ -29,12 +29,6 @@ final class UnsupportedStatements {
 
     static final List<Group> GROUPS = List.of(
             new Group(
-                    "Make a new table as it should be and copy the rows by INSERT ... SELECT.",
-                    "alter table"),
-            new Group(
-                    "Drop the index and create it again, before the table has rows.",
-                    "alter index"),
-            new Group(
                     "A database has a fixed name, no options, and one schema, public.",
                     "alter database",
                     "create schema",
@@ -67,7 +61,6 @@ final class UnsupportedStatements {
             new Group(
                     "Use STRING, and check values in the application.", "create type", "drop type"),
             new Group("Leave it out: constraints are checked at once.", "set constraints"),
-            new Group("Use DELETE.", "truncate"),
             new Group(
                     "Ask by SELECT from time to time: there are no notifications.",
                     "listen",
@@ -85,7 +78,7 @@ final class UnsupportedStatements {
                     "create changefeed",
                     "show range"));
 
-    /** What may follow the name in ALTER TABLE, INDEX, DATABASE and RANGE. */
+    /** What may follow the name in ALTER DATABASE and RANGE. */
     private static final List<String> RANGE_ACTIONS =
             List.of("configure", "owner", "relocate", "scatter", "split", "unsplit");
 

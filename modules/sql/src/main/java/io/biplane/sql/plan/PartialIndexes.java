@@ -15,11 +15,11 @@ import java.util.Optional;
  * Which partial indexes a query may read: those whose predicate follows from its conditions. What
  * follows is a condition that stands there as it is, and {@code IS NOT NULL} from a comparison.
  */
-final class PartialIndexes {
+public final class PartialIndexes {
     private PartialIndexes() {}
 
     /** The predicates of {@code table}'s indexes, for changes of its rows. */
-    static List<PhysicalPlan.Partial> of(TableDescriptor table) {
+    public static List<PhysicalPlan.Partial> of(TableDescriptor table) {
         List<PhysicalPlan.Partial> partial = new ArrayList<>();
         for (int i = 0; i < table.indexes().size(); i++) {
             int index = i;

@@ -14,6 +14,7 @@ import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.bind.TableNames;
@@ -21,6 +22,7 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.ddl.TableChanges;
 import io.biplane.sql.privilege.Principal;
 
 import org.jspecify.annotations.NullMarked;
@@ -81,11 +83,8 @@ record ObjectRules(
             drop.names()
                     .forEach(name -> catalog.table(TableNames.qualify(name, database))
                             .ifPresent(this::checkDrop));
-        } else if (statement instanceof Statement.CreateIndex create) {
-            table(create.table()).ifPresent(table -> table.require(user, CREATE));
-        } else if (statement instanceof Statement.DropIndex drop) {
-            IndexNames.owner(catalog, database, drop)
-                    .ifPresent(table -> of(table).require(user, CREATE));
+        } else if (statement instanceof TableChange change) {
+            TableChanges.targets(change, catalog, database).forEach(table -> check(change, table));
         } else if (statement instanceof Statement.DropDatabase drop) {
             catalog.database(drop.name().text()).ifPresent(dropped -> {
                 Securable.of(dropped).require(user, DROP);
@@ -103,6 +102,26 @@ record ObjectRules(
                 || statement instanceof Statement.ShowTables // lists what is visible
                 || statement instanceof Statement.ShowDatabases)) {
             throw InvariantViolation.noCase(statement);
+        }
+    }
+
+    private void check(TableChange change, TableDescriptor table) {
+        if (change instanceof TableChange.Truncate) {
+            of(table).require(user, DROP);
+        } else if (change instanceof TableChange.RenameTable) {
+            checkDrop(table);
+            Securable.schemaOf(parent(table)).require(user, CREATE);
+        } else {
+            of(table).require(user, CREATE);
+        }
+        if (change instanceof TableChange.Alter alter) {
+            for (TableChange.Action action : alter.actions()) {
+                if (action instanceof TableChange.AddColumn add) {
+                    checkReferences(add.constraints());
+                } else if (action instanceof TableChange.AddConstraint add) {
+                    checkReferences(List.of(add.constraint()));
+                }
+            }
         }
     }
 

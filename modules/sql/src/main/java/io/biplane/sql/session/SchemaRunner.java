@@ -1,22 +1,22 @@
 package io.biplane.sql.session;
 
 import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
-import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.GrantTargets;
 import io.biplane.sql.ddl.PrivilegeChanges;
 import io.biplane.sql.ddl.PrivilegeListing;
+import io.biplane.sql.ddl.SchemaChanger;
 import io.biplane.sql.ddl.SchemaSession;
 import io.biplane.sql.ddl.SchemaStatements;
-import io.biplane.sql.ddl.SchemaStatements.Finish;
-import io.biplane.sql.ddl.SchemaStatements.Finishing;
+import io.biplane.sql.ddl.TableChanges;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
@@ -27,22 +27,22 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.pgcatalog.SystemCatalog;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
+import io.biplane.sql.scalar.EvalContext;
+import io.biplane.sql.scalar.Evaluators;
+import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.BiPredicate;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Runs statements on tables, within the session's transaction or in one of their own. */
 final class SchemaRunner {
     /** One that is stored goes on when its statement is cancelled, as CockroachDB's jobs do. */
     static final String SCHEMA_CHANGE = "the schema change";
-
-    /** Tries of a step of the second half. Our choice: of changes that meet, one commits each. */
-    private static final int FINISHING_ATTEMPTS_MAX = 100;
 
     private final TenantSql server;
     private final KvConnection connection;
@@ -109,6 +109,21 @@ final class SchemaRunner {
                 : change(statement, open, work);
     }
 
+    /** Whether a transaction that may write is open, and has not created the tables to change. */
+    boolean needsOwnTransaction(TableChange change) {
+        return transaction.open().filter(open -> !open.isReadOnly()).isPresent()
+                && transaction
+                        .changedCatalog()
+                        .map(catalog ->
+                                TableChanges.targets(change, catalog, variables.database()).stream()
+                                        .anyMatch(table ->
+                                                !transaction.madeTables().contains(table.id())))
+                        .orElse(true);
+    }
+
+    /** A change that its transaction has buffered. */
+    private record Buffered(String tag, TableChanges.Outcome outcome) {}
+
     private Promise<StatementResult> change(
             Statement.Schema statement, Optional<TransactionScope.Open> open, WorkCounters work) {
         if (open.isEmpty()) {
@@ -117,20 +132,28 @@ final class SchemaRunner {
         KvTransaction kv = new CountingTransaction(
                 transaction.nextStatement(variables.lockTimeoutNanos()), bounds.resources(work));
         return authorized(statements(), statement, kv)
-                .flatMap(tag -> statements().catalog(kv).map(catalog -> {
-                    transaction.catalogChanged(catalog, SchemaStatements.isReplacing(statement));
-                    return StatementResult.done(tag, work);
+                .flatMap(buffered -> buffered.outcome() instanceof TableChanges.Pending pending
+                        ? changer(pending, Optional.of(kv)).run().map(done -> buffered)
+                        : Promise.ready(buffered))
+                .flatMap(buffered -> statements().catalog(kv).map(catalog -> {
+                    transaction.catalogChanged(catalog, isReplacing(statement, buffered));
+                    return StatementResult.done(buffered.tag(), work);
                 }));
+    }
+
+    private static boolean isReplacing(Statement.Schema statement, Buffered buffered) {
+        return SchemaStatements.isReplacing(statement)
+                && !buffered.outcome().equals(new TableChanges.Done(false));
     }
 
     /**
      * Buffers a change if the user may make it. The users and grants are read in its transaction,
      * so it conflicts with a concurrent REVOKE or DROP USER.
      */
-    private Promise<String> authorized(
+    private Promise<Buffered> authorized(
             SchemaStatements statements, Statement.Schema statement, KvTransaction kv) {
         if (authorizer.isRoot() && !(statement instanceof PrivilegeStatement)) {
-            return statements.change(statement, kv, session());
+            return buffer(statements, statement, kv);
         }
         return controlPlane
                 .users(kv)
@@ -138,41 +161,119 @@ final class SchemaRunner {
                     Principal user = authorizer.own(users);
                     authorizer.rules(user, catalog).check(statement);
                     if (!(statement instanceof PrivilegeStatement.Change change)) {
-                        return statements.change(statement, kv, session());
+                        return buffer(statements, statement, kv);
                     }
                     new PrivilegeChanges(
                                     new GrantTargets(catalog, variables.database(), users), user)
                             .run(change, server.catalogStore(), kv);
-                    return Promise.ready(change.tag());
+                    return Promise.ready(new Buffered(change.tag(), new TableChanges.Done(true)));
                 }));
+    }
+
+    private Promise<Buffered> buffer(
+            SchemaStatements statements, Statement.Schema statement, KvTransaction kv) {
+        if (!(statement instanceof TableChange change)) {
+            return statements
+                    .change(statement, kv, session())
+                    .map(tag -> new Buffered(tag, new TableChanges.Done(true)));
+        }
+        Optional<SchemaJobs> jobs =
+                controlPlane.schemaJobs().filter(port -> transaction.open().isEmpty());
+        return statements
+                .catalog(kv)
+                .flatMap(catalog -> new TableChanges(
+                                server.catalogStore(),
+                                kv,
+                                session(),
+                                catalog,
+                                jobs,
+                                transaction.madeTables())
+                        .begin(change))
+                .map(outcome -> new Buffered(change.tag(), outcome));
     }
 
     private Promise<StatementResult> attempt(
             Statement.Schema statement, int number, WorkCounters work) {
         KvTransaction kv = new CountingTransaction(
                 connection.begin(TxnOptions.implicit(false, number)), bounds.resources(work));
-        SchemaStatements statements = new SchemaStatements(
-                server.catalogStore(), table -> bounds.cancellation().orCancelled(isEmpty(table)));
-        Promise<String> changing;
+        SchemaStatements statements = new SchemaStatements(server.catalogStore(), new TreeSet<>());
+        Promise<Buffered> changing;
         try {
             changing = authorized(statements, statement, kv);
         } catch (SqlException failure) {
             changing = Promise.failed(failure.error());
         }
-        Promise<String> running = changing.recover(error -> {
+        Promise<Buffered> running = changing.recover(error -> {
             kv.rollback();
             return Promise.failed(error);
         });
-        return running.flatMap(tag -> bounds.awaitChange(
-                        SCHEMA_CHANGE,
-                        commit(kv)
-                                .flatMap(stored -> controlPlane.tellOfTables(
-                                        SchemaStatements.isReplacing(statement)))
-                                .flatMap(told -> statements.isHalfDone()
-                                        ? finished(statements, statements.halfDoneVersion())
-                                        : Promise.ready(true))
-                                .map(over -> StatementResult.done(tag, work))))
-                .recover(error -> retryOrFail(statement, number, error, work));
+        return running.flatMap(buffered -> {
+                    if (buffered.outcome() instanceof TableChanges.Blocked blocked) {
+                        kv.rollback();
+                        return waitBehind(blocked).map(waited -> Optional.<StatementResult>empty());
+                    }
+                    return bounds.awaitChange(
+                            SCHEMA_CHANGE,
+                            commit(kv)
+                                    .flatMap(stored -> buffered.outcome()
+                                                    instanceof TableChanges.Pending pending
+                                            ? complete(pending)
+                                            : controlPlane.tellOfTables(
+                                                    isReplacing(statement, buffered)))
+                                    .map(over -> Optional.of(
+                                            StatementResult.done(buffered.tag(), work))));
+                })
+                .recover(error -> retryOrFail(statement, number, error, work).map(Optional::of))
+                .flatMap(result -> result.map(Promise::ready)
+                        .orElseGet(() -> attempt(statement, number, work)));
+    }
+
+    /** The changes of one table run one after another. */
+    private Promise<Boolean> waitBehind(TableChanges.Blocked blocked) {
+        SchemaJobs jobs = controlPlane
+                .schemaJobs()
+                .orElseThrow(() -> new SqlException(
+                        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                        "another schema change of the table is in progress"));
+        return bounds.cancellation()
+                .orCancelled(jobs.waitBehind(blocked.jobId()))
+                .then(waited -> {
+                    if (transaction.state() == SessionState.CLOSED) {
+                        throw SqlSession.CLOSED.toException();
+                    }
+                });
+    }
+
+    private Promise<Boolean> complete(TableChanges.Pending pending) {
+        Promise<Boolean> completed = controlPlane
+                .schemaJobs()
+                .map(jobs -> jobs.await(pending.jobId()))
+                .orElseGet(() -> {
+                    SchemaChanger changer = changer(pending, Optional.empty());
+                    return changer.run()
+                            .recover(error ->
+                                    changer.revert().flatMap(done -> Promise.failed(error)));
+                });
+        completed.onComplete(outcome -> server.catalogCache().invalidate());
+        return completed;
+    }
+
+    private SchemaChanger changer(TableChanges.Pending pending, Optional<KvTransaction> open) {
+        long nowMicros = transaction
+                .open()
+                .map(TransactionScope.Open::startMicros)
+                .orElse(view.statementStartMicros());
+        EvalContext eval = new EvalContext(
+                new Object[0],
+                nowMicros - TimestampText.EPOCH_MICROS,
+                server.environment()::uniqueRowId,
+                Evaluators.create(),
+                view);
+        return new SchemaChanger(
+                server.tenantPrefix(),
+                new SessionChangeHost(connection, controlPlane, open, eval, pending.isPublished()),
+                pending.tableId(),
+                pending.jobId());
     }
 
     private Promise<?> commit(KvTransaction kv) {
@@ -210,58 +311,6 @@ final class SchemaRunner {
                     return Promise.failed(error);
                 })
                 .flatMap(value -> commit(kv).map(stored -> value));
-    }
-
-    /** Whether {@code table} has no rows now. */
-    private Promise<Boolean> isEmpty(TableDescriptor table) {
-        return look(kv -> statements().isEmpty(table, kv), this::mayRetry, 0);
-    }
-
-    /** Asks in a transaction that only reads; a read may be in doubt like any other. */
-    private Promise<Boolean> look(
-            Function<KvTransaction, Promise<Boolean>> question,
-            BiPredicate<Integer, SqlError> mayRetry,
-            int number) {
-        KvTransaction look = connection.begin(TxnOptions.implicit(true, number));
-        Promise<Boolean> found = question.apply(look);
-        found.onComplete(outcome -> look.rollback());
-        return found.recover(error -> mayRetry.test(number, error)
-                ? look(question, mayRetry, number + 1)
-                : Promise.failed(error));
-    }
-
-    /**
-     * All servers know of the first half. A new index lacks the rows that came before: then it goes
-     * again. What fails here must not make a second one, nor say that nothing was done.
-     */
-    private Promise<Boolean> finished(SchemaStatements statements, long known) {
-        return look(statements::isWhole, SchemaRunner::mayRetryToFinish, 0)
-                .flatMap(isWhole -> finish(statements, isWhole, known, 0)
-                        .flatMap(finish -> controlPlane.tellOfTables(true).map(told -> finish)))
-                .recover(error -> Promise.failed(
-                        SqlError.of(SqlState.STATEMENT_COMPLETION_UNKNOWN, error.message())))
-                .flatMap(tried -> {
-                    if (tried.finish() == Finish.LACKED_ROWS) {
-                        throw Unsupported.INDEX_WITH_ROWS.at(0, "CREATE INDEX").toException();
-                    }
-                    return tried.finish() == Finish.HALF_DONE
-                            ? finished(statements, tried.version())
-                            : Promise.ready(true);
-                });
-    }
-
-    private Promise<Finishing> finish(
-            SchemaStatements statements, boolean isWhole, long known, int number) {
-        KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
-        return commitAfter(statements.finish(isWhole, known, kv, controlPlane.droppedData()), kv)
-                .recover(error -> mayRetryToFinish(number, error)
-                        ? finish(statements, isWhole, known, number + 1)
-                        : Promise.failed(error));
-    }
-
-    /** The second half is no longer the client's: it goes on whatever has become of its session. */
-    private static boolean mayRetryToFinish(int number, SqlError error) {
-        return error.isRetryable() && number + 1 < FINISHING_ATTEMPTS_MAX;
     }
 
     private boolean mayRetry(int number, SqlError error) {

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 final class SessionEvents {
     /** The first words of the command tags that are logged. */
     private static final List<String> VERBS =
-            List.of("ALTER", "CREATE", "DROP", "GRANT", "REASSIGN", "REVOKE");
+            List.of("ALTER", "CREATE", "DROP", "GRANT", "REASSIGN", "REVOKE", "TRUNCATE");
 
     private final ControlPlane controlPlane;
     private final TransactionScope transaction;

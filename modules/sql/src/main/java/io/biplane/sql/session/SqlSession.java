@@ -9,6 +9,7 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.StatusStatement;
+import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -505,9 +506,13 @@ public final class SqlSession {
         if (statement instanceof Statement.CreateTable create) {
             create.ignored().forEach(name -> notices.add(Notice.ignored(name.text())));
         }
-        if (statement instanceof Statement.CreateIndex
-                || statement instanceof Statement.DropIndex
-                || statement instanceof JobStatement
+        if (statement instanceof TableChange change) {
+            transaction.endIfUntouched();
+            return commitBefore(change, work)
+                    .flatMap(committed ->
+                            events.after(statement, runner.run(current, parameters, work)));
+        }
+        if (statement instanceof JobStatement
                 || statement instanceof StatusStatement.AlterNodes
                 || statement instanceof RangeStatement range && range.isChange()
                 || statement instanceof RecoveryStatement recovery && recovery.isChange()) {
@@ -545,6 +550,26 @@ public final class SqlSession {
         }
         cursors.close(((Statement.Close) statement).cursor());
         return Promise.ready(StatementResult.done("CLOSE CURSOR", work));
+    }
+
+    /**
+     * Ends the open transaction unless it has created the table. The COMMIT that follows only
+     * warns. Source: CockroachDB "autocommit_before_ddl".
+     */
+    private Promise<?> commitBefore(TableChange change, WorkCounters work) {
+        if (!runner.needsOwnTransaction(change)) {
+            return Promise.ready(true);
+        }
+        if (!variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL)) {
+            throw Unsupported.CHANGE_IN_TRANSACTION.at(0, change.tag()).toException();
+        }
+        notices.add(
+                new Notice(
+                        Notice.Severity.NOTICE,
+                        SqlError.of(
+                                SqlState.SUCCESSFUL_COMPLETION,
+                                "auto-committing transaction before processing DDL due to autocommit_before_ddl setting")));
+        return commit(work).then(settings::statementEnded);
     }
 
     private void injectRetryError() {

@@ -15,6 +15,7 @@ import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
 import io.biplane.sql.ast.StatusStatement;
+import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
@@ -330,6 +331,10 @@ final class StatementRunner {
         open(begin.modes().isReadOnly().orElse(variables.isReadOnly()), false);
         view.settings().setModes(begin.modes(), 0);
         return StatementResult.done("BEGIN", work);
+    }
+
+    boolean needsOwnTransaction(TableChange change) {
+        return schema.needsOwnTransaction(change);
     }
 
     /** Fails with 3D000 unless a database of that name exists. */

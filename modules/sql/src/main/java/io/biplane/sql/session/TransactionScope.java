@@ -120,7 +120,9 @@ final class TransactionScope {
          */
         private boolean wasSoAtFirst(TableDescriptor table) {
             return atFirst.filter(all -> all.database(table.databaseId()).isPresent())
-                    .filter(all -> all.table(table.databaseId(), table.name()).isPresent()
+                    .filter(all -> all.table(table.id()).isPresent()
+                                    || all.table(table.databaseId(), table.name())
+                                            .isPresent()
                             ? all.isCurrent(table)
                             : table.indexes().isEmpty())
                     .isPresent();

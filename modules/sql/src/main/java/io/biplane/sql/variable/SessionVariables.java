@@ -44,6 +44,9 @@ public final class SessionVariables {
     /** Whether statements in explicit transactions fail with 40001, to test a client's retries. */
     public static final String INJECT_RETRY_ERRORS = "inject_retry_errors_enabled";
 
+    /** Whether a change of an existing table first commits the open transaction. */
+    public static final String AUTOCOMMIT_BEFORE_DDL = "autocommit_before_ddl";
+
     /** The name of the current database. */
     public static final String DATABASE = "database";
 
@@ -97,6 +100,7 @@ public final class SessionVariables {
         List<String> table = List.of(
                 "application_name||TEXT",
                 "automatic_retries_max|20|NUMBER",
+                "autocommit_before_ddl|on|BOOLEAN",
                 "bytea_output|hex|WORD|hex,escape",
                 "check_function_bodies|on|BOOLEAN",
                 "client_encoding|UTF8|ENCODING",

@@ -1,7 +1,6 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.sql.admin.DroppedData;
-import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
@@ -12,14 +11,15 @@ import io.biplane.sqlserver.record.DroppedObject;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Map;
 
 /** Creates the jobs that clear dropped tables and indexes. */
 @NullMarked
-final class GcJobs implements DroppedData {
+public final class GcJobs implements DroppedData {
     private final ControlContext context;
     private final Jobs jobs;
 
-    GcJobs(ControlContext context) {
+    public GcJobs(ControlContext context) {
         this.context = context;
         this.jobs = new Jobs(context);
     }
@@ -46,12 +46,19 @@ final class GcJobs implements DroppedData {
     }
 
     @Override
-    public void index(KvTransaction transaction, TableDescriptor table, IndexDescriptor index) {
+    public void index(KvTransaction transaction, TableDescriptor table, long id, String name) {
         create(
                 transaction,
                 List.of(table.id()),
-                index.id(),
-                "DROP INDEX " + Unparser.name(table.name()) + "@" + Unparser.name(index.name()));
+                id,
+                "DROP INDEX " + Unparser.name(table.name()) + "@" + Unparser.name(name));
+    }
+
+    @Override
+    public Promise<?> replaced(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
+        return newIds.isEmpty()
+                ? Promise.ready(true)
+                : new ZoneStatements(context).move(transaction, tableId, newIds);
     }
 
     private void create(

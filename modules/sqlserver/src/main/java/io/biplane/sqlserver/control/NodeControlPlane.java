@@ -8,6 +8,7 @@ import io.biplane.sql.admin.FingerprintPort;
 import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.AlterCapabilities;
@@ -125,6 +126,11 @@ public final class NodeControlPlane
         return EventLog.ENABLED.in(context.server().settings())
                 ? Optional.of(new EventLog(context))
                 : Optional.empty();
+    }
+
+    @Override
+    public Optional<SchemaJobs> schemaJobs() {
+        return Optional.of(new SchemaChangeJobs(context));
     }
 
     @Override

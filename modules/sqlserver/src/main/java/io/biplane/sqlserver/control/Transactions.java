@@ -6,7 +6,6 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -44,23 +43,10 @@ public final class Transactions {
             KvConnection kv, Function<KvTransaction, Promise<T>> body, int attempt) {
         KvTransaction transaction = kv.begin(new TxnOptions(false, false, attempt));
         Promise<T> result = body.apply(transaction)
-                .flatMap(value -> transaction.commit().map(end -> committed(end, value)));
+                .flatMap(value -> transaction.commit().map(end -> end.orThrow(value)));
         return result.recover(error -> error.isRetryable() && attempt + 1 < ATTEMPTS_MAX
                 ? attempt(kv, body, attempt + 1)
                 : Promise.failed(error));
-    }
-
-    private static <T> T committed(CommitResult end, T value) {
-        if (end instanceof CommitResult.Committed) {
-            return value;
-        }
-        if (end instanceof CommitResult.Refused refused) {
-            throw new SqlException(refused.error());
-        }
-        String reason = end instanceof CommitResult.Conflict conflict
-                ? conflict.reason()
-                : "a row has changed meanwhile";
-        throw new SqlException(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + reason);
     }
 
     /** All rows of {@code system.tenants}, those being dropped included, by id. */

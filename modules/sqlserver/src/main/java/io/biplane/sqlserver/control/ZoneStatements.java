@@ -23,6 +23,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -123,6 +124,16 @@ final class ZoneStatements implements ZonePort {
                             ZoneRules.checkChange(before, after, zone, context.server());
                             table.write(transaction, stored, after.rows());
                         })));
+    }
+
+    /** Gives the fields of indexes to the indexes with the new ids. */
+    Promise<?> move(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
+        return stored(transaction).then(stored -> {
+            TreeMap<ZoneId, ZoneConfig> moved = new TreeMap<>(stored);
+            newIds.forEach((old, id) -> Optional.ofNullable(moved.remove(new ZoneId(tableId, old)))
+                    .ifPresent(config -> moved.put(new ZoneId(tableId, id), config)));
+            table.write(transaction, stored, moved);
+        });
     }
 
     /** Keeps the fields of tables that are about to be dropped, so that their TTL still holds. */

@@ -72,6 +72,24 @@ public record JobRecord(
                 0);
     }
 
+    /** The job once its work can no longer be undone. */
+    public JobRecord notCancelable() {
+        JobSpec fixed = new JobSpec(
+                spec.type(), spec.description(), spec.payload(), false, spec.scheduleId());
+        return new JobRecord(
+                id,
+                fixed,
+                user,
+                createdAtNanos,
+                modifiedAtNanos,
+                status,
+                progress,
+                error,
+                claim,
+                dueAtNanos,
+                failures);
+    }
+
     public JobRecord with(JobClaim next) {
         return new JobRecord(
                 id,

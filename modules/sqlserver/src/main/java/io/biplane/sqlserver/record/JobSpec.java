@@ -3,7 +3,7 @@ package io.biplane.sqlserver.record;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The part of a job that never changes.
+ * The part of a job that never changes, except that a job may stop being cancelable.
  *
  * @param type the name of the job type that runs it, such as {@code BACKUP}
  * @param description for SHOW JOBS; must hold no credentials

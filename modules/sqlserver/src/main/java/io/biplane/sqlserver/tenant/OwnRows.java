@@ -66,6 +66,11 @@ record OwnRows(
         return responses.get(2);
     }
 
+    /** The rows of all descriptors, after those of their markers. */
+    static List<KvResponse.Row> ofDescriptors(List<KvResponse> responses) {
+        return ControlRows.rows(responses.get(1));
+    }
+
     static OwnRows read(
             TenantId tenant,
             List<KvResponse> responses,
@@ -74,7 +79,7 @@ record OwnRows(
         Span descriptorSpan = CatalogKeys.descriptors(prefix);
         TreeMap<Key, Long> descriptors = new TreeMap<>();
         List<Key> unleasable = new ArrayList<>();
-        for (KvResponse.Row row : ControlRows.rows(responses.get(1))) {
+        for (KvResponse.Row row : ofDescriptors(responses)) {
             if (descriptorSpan.contains(row.key())) {
                 descriptors.put(row.key(), DescriptorCodec.version(row.value()));
             } else {

@@ -32,6 +32,7 @@ import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.control.SchemaChangeJobs;
 import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.control.ZoneReconciler;
 import io.biplane.sqlserver.drain.ServerDrain;
@@ -88,6 +89,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final Timers sleeps;
     private final InstancesPoll instances;
     private final JobRegistry jobs;
+    private final OrphanedChanges orphans;
     private final JobScheduler scheduler;
     private final RpcServices rpc;
     private final StatisticsFlush statistics;
@@ -169,6 +171,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         ControlContext own =
                 ControlContext.of(ControlContext.NODE_USER, kv, coordinator, state, sleeps);
         this.instances = new InstancesPoll(tenant.id());
+        this.orphans = new OrphanedChanges(new SchemaChangeJobs(own));
         this.jobs = new JobRegistry(
                 context,
                 own,
@@ -304,6 +307,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         rows.descriptors(),
                         setup.limits().isCoalesced().test(state.tenant()));
                 startDue(polled);
+                if (leases.held().isPresent()) {
+                    orphans.onPoll(OwnRows.ofDescriptors(ok.responses()));
+                }
             }
         } else {
             reads.onFailure();

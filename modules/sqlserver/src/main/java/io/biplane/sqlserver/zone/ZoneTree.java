@@ -147,6 +147,11 @@ public final class ZoneTree {
         ZoneConfig tail = fallback;
         for (TableDescriptor table : catalog.tables()) {
             starts.put(TenantKeys.table(tenant, table.id()), resolved(rowsOf(table.id())));
+            if (table.primaryIndexId() != KeyEncoding.PRIMARY_INDEX_ID) {
+                starts.put(
+                        TenantKeys.index(tenant, table.id(), table.primaryIndexId()),
+                        resolved(rowsOf(table.id())));
+            }
             for (IndexDescriptor index : table.indexes()) {
                 starts.put(
                         TenantKeys.index(tenant, table.id(), index.id()),
@@ -182,6 +187,7 @@ public final class ZoneTree {
                         + Unparser.name(indexName(table, zone.index()).orElseThrow());
     }
 
+    /** The zone of a primary index has that id, whichever the index has. */
     private static ZoneId rowsOf(long table) {
         return new ZoneId(table, KeyEncoding.PRIMARY_INDEX_ID);
     }

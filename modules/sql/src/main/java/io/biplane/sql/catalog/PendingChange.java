@@ -1,0 +1,113 @@
+package io.biplane.sql.catalog;
+
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The schema change that a table is in the middle of. All of the table's columns and indexes that
+ * are not public belong to it: it adds them before it is published, and removes them afterwards.
+ *
+ * @param jobId of the job that runs it; 0 if a session does
+ * @param notNull ids of nullable columns. Before it is published they become NOT NULL, afterwards
+ *     they have just stopped to be
+ * @param added constraints that the table gets in the phase {@link Phase#VALIDATING}
+ * @param validated names of the constraints to validate
+ * @param deferred the actions of ALTER TABLE that take effect when it is published, as SQL
+ */
+@NullMarked
+public record PendingChange(
+        long jobId,
+        Phase phase,
+        List<Integer> notNull,
+        List<Constraint> added,
+        List<String> validated,
+        Optional<OtherKey> otherKey,
+        List<String> deferred) {
+    private static final int FORMAT = 1;
+
+    /** Stored by position. A phase's work begins when all servers have its version. */
+    public enum Phase {
+        /** New columns and indexes are delete-only. */
+        STARTING,
+        /** They are write-only, and are filled for the existing rows. */
+        BACKFILLING,
+        /** Writers enforce the new constraints, and the existing rows are checked. */
+        VALIDATING,
+        /** The change is published. Dropped columns and indexes are write-only. */
+        DROPPING,
+        /** They, or the new ones of a change that is rolled back, are delete-only. */
+        CLEARING
+    }
+
+    /**
+     * The primary key that is being added, or that has just been replaced.
+     *
+     * @param indexId of the unique index that holds whole rows by that key
+     * @param secondaryIds the indexes whose entries lead to that key instead of the table's
+     */
+    public record OtherKey(long indexId, List<Long> secondaryIds) {}
+
+    /** A change that only has columns and indexes to remove. */
+    public static PendingChange removing(
+            long jobId, Phase phase, List<Integer> notNull, Optional<OtherKey> otherKey) {
+        return new PendingChange(jobId, phase, notNull, List.of(), List.of(), otherKey, List.of());
+    }
+
+    public PendingChange in(Phase next) {
+        return new PendingChange(jobId, next, notNull, added, validated, otherKey, deferred);
+    }
+
+    public PendingChange runBy(long job) {
+        return new PendingChange(job, phase, notNull, added, validated, otherKey, deferred);
+    }
+
+    /** Whether it can still be rolled back. */
+    public boolean isAdding() {
+        return phase != Phase.DROPPING && phase != Phase.CLEARING;
+    }
+
+    boolean rejectsNull(int columnId) {
+        return (phase == Phase.VALIDATING || phase == Phase.DROPPING) && notNull.contains(columnId);
+    }
+
+    byte[] encode() {
+        ByteWriter out = new ByteWriter(64).u8(FORMAT).i64(jobId).constant(phase);
+        out.varint(notNull.size());
+        notNull.forEach(out::varint);
+        out.varBytes(new Constraints(added, false).encode()).varint(validated.size());
+        validated.forEach(out::text);
+        out.bool(otherKey.isPresent());
+        otherKey.ifPresent(key -> {
+            out.varint(key.indexId()).varint(key.secondaryIds().size());
+            key.secondaryIds().forEach(out::varint);
+        });
+        out.varint(deferred.size());
+        deferred.forEach(out::text);
+        return out.toBytes();
+    }
+
+    static PendingChange decode(ByteReader in) {
+        in.version(FORMAT);
+        return new PendingChange(
+                in.i64(),
+                in.constant(Phase.values()),
+                list(in, in::varint32),
+                Constraints.decode(in.varBytes()).all(),
+                list(in, in::text),
+                in.bool()
+                        ? Optional.of(new OtherKey(in.varint(), list(in, in::varint)))
+                        : Optional.empty(),
+                list(in, in::text));
+    }
+
+    private static <T> List<T> list(ByteReader in, Supplier<T> item) {
+        return Stream.generate(item).limit(in.count(1)).toList();
+    }
+}

@@ -1,0 +1,130 @@
+package io.biplane.sql.change;
+
+import io.biplane.base.key.Key;
+import io.biplane.sql.bind.Binder;
+import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.ElementState;
+import io.biplane.sql.catalog.PendingChange;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.ScanPage;
+import io.biplane.sql.plan.PartialIndexes;
+import io.biplane.sql.plan.PhysicalPlan;
+import io.biplane.sql.scalar.EvalContext;
+import io.biplane.sql.scalar.Evaluator;
+import io.biplane.sql.types.Null;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Brings existing rows in line with a table's pending change: write-only columns get their
+ * defaults, write-only indexes their entries, and delete-only columns lose their values. It is safe
+ * to repeat.
+ */
+@NullMarked
+public final class Backfill {
+    private final StoredTable stored;
+    private final TableDescriptor table;
+    private final PendingChange change;
+    private final EvalContext eval;
+    private final List<PhysicalPlan.Partial> partial;
+
+    /** By ordinal, for the write-only columns that have one. */
+    private final TreeMap<Integer, Evaluator> defaults = new TreeMap<>();
+
+    /** The columns whose default has been NULL for a row. */
+    private final TreeSet<Integer> mayStayNull = new TreeSet<>();
+
+    public Backfill(StoredTable stored, EvalContext eval) {
+        this.stored = stored;
+        this.table = stored.descriptor();
+        this.change = table.change().orElseThrow();
+        this.eval = eval;
+        this.partial = PartialIndexes.of(table);
+        for (int i = 0; i < table.columns().size(); i++) {
+            ColumnDescriptor column = table.column(i);
+            if (column.state() == ElementState.WRITE_ONLY && column.defaultSql().isPresent()) {
+                defaults.put(i, Evaluator.of(Binder.columnDefault(column)));
+            }
+        }
+    }
+
+    /** Whether any row can need it. */
+    public boolean isNeeded() {
+        return fillsColumns()
+                || table.indexes().stream()
+                        .anyMatch(index -> index.state() == ElementState.WRITE_ONLY)
+                || table.columns().stream()
+                        .anyMatch(column -> column.state() == ElementState.DELETE_ONLY
+                                || (!column.isPublic() && change.notNull().contains(column.id())));
+    }
+
+    public boolean fillsColumns() {
+        return !defaults.isEmpty();
+    }
+
+    /** Buffers the writes for rows that {@code transaction} has read; fails with 23502 or 23505. */
+    public Promise<Boolean> write(List<ScanPage.Pair> pairs, KvTransaction transaction) {
+        IndexWriter indexes = new IndexWriter(stored, partial, eval, row -> {});
+        for (ScanPage.Pair pair : pairs) {
+            Key key = pair.key();
+            Object[] old = stored.row(key, pair.value());
+            Object[] row = filled(old);
+            // A doomed NOT NULL is best found before writers enforce it.
+            checkNotNull(table, row);
+            byte[] value = stored.value(row);
+            boolean isChanged = !Arrays.equals(value, pair.value());
+            if (isChanged) {
+                transaction.put(key, value);
+            }
+            indexes.backfill(isChanged ? Optional.of(old) : Optional.empty(), row);
+        }
+        return indexes.write(transaction);
+    }
+
+    /** No statement can name a write-only column, so NULL means that it was not filled. */
+    private Object[] filled(Object[] old) {
+        Object[] row = old.clone();
+        defaults.forEach((ordinal, value) -> {
+            if (row[ordinal] == Null.NULL) {
+                row[ordinal] = value.evaluate(old, eval);
+            }
+            if (row[ordinal] == Null.NULL) {
+                mayStayNull.add(ordinal);
+            }
+        });
+        return row;
+    }
+
+    /** False for a row that an UPDATE of its key has moved past the backfill. */
+    public boolean isFilled(Object[] row) {
+        return defaults.keySet().stream()
+                .allMatch(ordinal -> row[ordinal] != Null.NULL || mayStayNull.contains(ordinal));
+    }
+
+    /** Fails with 23502 if a column that the pending change makes NOT NULL is NULL in a row. */
+    public static void checkNotNull(TableDescriptor table, Object[] row) {
+        for (int id : table.change().orElseThrow().notNull()) {
+            int ordinal = table.ordinalOfId(id).orElseThrow();
+            if (row[ordinal] == Null.NULL) {
+                String column = table.column(ordinal).name();
+                throw SqlError.of(
+                                SqlState.NOT_NULL_VIOLATION,
+                                "column \"" + column + "\" of relation \"" + table.name()
+                                        + "\" contains null values")
+                        .subject(new SqlError.Subject(table.name(), column, ""))
+                        .toException();
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.TxnPriority;
+import io.biplane.sql.scalar.EvalContext;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.function.Function;
+
+/**
+ * Where a {@link SchemaChanger} runs: in a job, in a session without a cluster, or within the
+ * transaction that has created the table.
+ */
+@NullMarked
+public interface ChangeHost {
+    /**
+     * How far a change has come.
+     *
+     * @param fraction from 0 to 1
+     * @param cursor where a backfill continues; empty for its start
+     * @param isPublished whether the change can no longer be canceled
+     */
+    record Progress(double fraction, String status, byte[] cursor, boolean isPublished) {}
+
+    /**
+     * Commits {@code writes} to the catalog together with the progress, and tries again after
+     * conflicts. Fails if the job was paused, canceled or adopted.
+     */
+    Promise<Boolean> step(Progress progress, Function<KvTransaction, Promise<Boolean>> writes);
+
+    /** The cursor of the last step. */
+    byte[] cursor();
+
+    /** Whether a step has published the change. */
+    boolean isPublished();
+
+    /** Runs {@code body} in a transaction of low admission priority and commits it, once. */
+    <T> Promise<T> write(TxnPriority priority, Function<KvTransaction, Promise<T>> body);
+
+    /** Runs {@code body} on one snapshot, and again if that has to move. */
+    <T> Promise<T> read(Function<KvTransaction, Promise<T>> body);
+
+    /** Completes when no SQL server can write by a descriptor that was replaced before the call. */
+    Promise<Boolean> awaitLeases();
+
+    /** Accounts for the CPU time of that many rows. */
+    Promise<Boolean> work(int rows);
+
+    /** For defaults, index predicates and CHECK constraints. */
+    EvalContext eval();
+
+    DroppedData dropped();
+}

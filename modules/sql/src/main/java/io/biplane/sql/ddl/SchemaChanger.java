@@ -1,0 +1,240 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.base.key.Key;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.Constraint;
+import io.biplane.sql.catalog.ElementState;
+import io.biplane.sql.catalog.PendingChange;
+import io.biplane.sql.catalog.PendingChange.Phase;
+import io.biplane.sql.catalog.Reference;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.parse.AlterSyntax;
+import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.types.style.TextSettings;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a table's {@link PendingChange} through its phases. In each, it waits until all servers
+ * have the phase's version, does the phase's work on the rows, and stores the next version. So at
+ * most two neighboring phases are ever in use. All state is in the descriptor, and any server can
+ * continue. Source: Rae et al., Online, Asynchronous Schema Change in F1, 2013.
+ */
+@NullMarked
+public final class SchemaChanger {
+    private final Key tenantPrefix;
+    private final CatalogStore store;
+    private final ChangeHost host;
+    private final long tableId;
+    private final long jobId;
+
+    public SchemaChanger(Key tenantPrefix, ChangeHost host, long tableId, long jobId) {
+        this.tenantPrefix = tenantPrefix;
+        this.store = new CatalogStore(tenantPrefix);
+        this.host = host;
+        this.tableId = tableId;
+        this.jobId = jobId;
+    }
+
+    /** Completes the change. After an error that is not transient, call {@link #revert}. */
+    public Promise<Boolean> run() {
+        return advance().then(done -> {
+            if (!host.isPublished()) {
+                throw dropped();
+            }
+        });
+    }
+
+    /** Removes what the change has added. One that is published is completed instead. */
+    public Promise<Boolean> revert() {
+        return host.read(store::load)
+                .flatMap(catalog -> own(catalog)
+                        .filter(table -> change(table).isAdding())
+                        .map(table -> host.step(
+                                progress(Phase.CLEARING),
+                                transaction -> current(transaction, change(table))
+                                        .map(now -> {
+                                            store.change(
+                                                    transaction,
+                                                    ChangePhases.rolledBack(
+                                                            own(now).orElseThrow()));
+                                            return true;
+                                        })))
+                        .orElseGet(() -> Promise.ready(true)))
+                .flatMap(stored -> advance());
+    }
+
+    /** Hands a pending change to another job, in the transaction that creates that job. */
+    public static void reassign(
+            CatalogStore store, KvTransaction transaction, TableDescriptor table, long jobId) {
+        store.change(
+                transaction,
+                table.next().change(Optional.of(change(table).runBy(jobId))).build());
+    }
+
+    private Promise<Boolean> advance() {
+        return host.read(store::load)
+                .flatMap(catalog -> host.awaitLeases()
+                        .flatMap(released -> own(catalog)
+                                .map(table -> work(catalog, table)
+                                        .flatMap(done -> leave(table))
+                                        .flatMap(left -> advance()))
+                                .orElseGet(() -> Promise.ready(true))));
+    }
+
+    private Optional<TableDescriptor> own(CatalogSnapshot catalog) {
+        return catalog.table(tableId)
+                .filter(table ->
+                        table.change().filter(change -> change.jobId() == jobId).isPresent());
+    }
+
+    private static PendingChange change(TableDescriptor table) {
+        return table.change().orElseThrow();
+    }
+
+    private Promise<Boolean> work(CatalogSnapshot catalog, TableDescriptor table) {
+        Phase phase = change(table).phase();
+        RowPasses rows = new RowPasses(host, tenantPrefix, table, progress(phase));
+        return switch (phase) {
+            case STARTING, DROPPING -> Promise.ready(true);
+            case BACKFILLING, CLEARING -> rows.backfill();
+            case VALIDATING -> rows.validate(catalog);
+        };
+    }
+
+    private static ChangeHost.Progress progress(Phase phase) {
+        String status = switch (phase) {
+            case STARTING, DROPPING -> "waiting for descriptor leases";
+            case BACKFILLING -> "backfilling";
+            case VALIDATING -> "validating";
+            case CLEARING -> "removing dropped columns and indexes";
+        };
+        return new ChangeHost.Progress(
+                (double) phase.ordinal() / Phase.values().length,
+                status,
+                new byte[0],
+                phase == Phase.DROPPING);
+    }
+
+    /** Stores the version that follows the phase of {@code known}. */
+    private Promise<Boolean> leave(TableDescriptor known) {
+        PendingChange change = change(known);
+        Phase next = switch (change.phase()) {
+            case STARTING -> Phase.BACKFILLING;
+            case BACKFILLING ->
+                change.added().isEmpty()
+                                && change.validated().isEmpty()
+                                && change.notNull().isEmpty()
+                        ? Phase.DROPPING
+                        : Phase.VALIDATING;
+            case VALIDATING -> Phase.DROPPING;
+            case DROPPING, CLEARING -> Phase.CLEARING;
+        };
+        return host.step(
+                progress(next),
+                transaction -> current(transaction, change).flatMap(catalog -> {
+                    TableDescriptor table = own(catalog).orElseThrow();
+                    TableEditor editor = new TableEditor(
+                            store, transaction, session(catalog, table), catalog, table);
+                    enter(next, editor, transaction);
+                    editor.store();
+                    return next == Phase.DROPPING
+                            ? host.dropped()
+                                    .replaced(transaction, tableId, ChangePhases.copies(table))
+                                    .map(moved -> true)
+                            : Promise.ready(true);
+                }));
+    }
+
+    private void enter(Phase next, TableEditor editor, KvTransaction transaction) {
+        TableDescriptor table = editor.table();
+        PendingChange change = change(table);
+        if (next == Phase.BACKFILLING) {
+            editor.replace(ChangePhases.in(table, next, ElementState.WRITE_ONLY));
+        } else if (next == Phase.VALIDATING) {
+            editor.replace(ChangePhases.in(table, next, ElementState.WRITE_ONLY));
+            change.added().forEach(constraint -> enforce(constraint, editor));
+        } else if (next == Phase.DROPPING) {
+            editor.publish(change.deferred().stream().map(AlterSyntax::parse).toList());
+        } else if (change.phase() == Phase.DROPPING && !ChangePhases.isAllPublic(table)) {
+            editor.replace(ChangePhases.in(table, next, ElementState.DELETE_ONLY));
+        } else {
+            table.indexes().stream()
+                    .filter(index -> !index.isReadable())
+                    .forEach(index ->
+                            host.dropped().index(transaction, table, index.id(), index.name()));
+            editor.replace(ChangePhases.finished(table));
+        }
+    }
+
+    /** Nothing has kept the target of a foreign key from being dropped until here. */
+    private static void enforce(Constraint constraint, TableEditor editor) {
+        TableDescriptor table = editor.table();
+        editor.replace(table.toBuilder()
+                .constraints(table.constraints().with(constraint))
+                .build());
+        if (constraint instanceof Constraint.ForeignKey key) {
+            TableDescriptor parent = editor.catalog()
+                    .table(key.tableId())
+                    .filter(found -> key.referencedIds().stream()
+                            .allMatch(id -> found.ordinalOfId(id).isPresent()))
+                    .filter(found -> new Reference(table, key, found).isToPrimaryKey()
+                            || new Reference(table, key, found).uniqueIndex().isPresent())
+                    .orElseThrow(() -> SqlError.of(
+                                    SqlState.INVALID_FOREIGN_KEY,
+                                    "there is no unique constraint for foreign key \"" + key.name()
+                                            + "\" to reference")
+                            .hint("Add the referenced key in an earlier statement.")
+                            .toException());
+            editor.replace(parent.toBuilder()
+                    .constraints(parent.constraints().referenced())
+                    .build());
+        }
+    }
+
+    /** Deferred actions are stored in a form that needs nothing of the session that wrote them. */
+    private SchemaSession session(CatalogSnapshot catalog, TableDescriptor table) {
+        return new SchemaSession(
+                TextSettings.DEFAULT,
+                Principal.ROOT.name(),
+                catalog.qualifiedName(table).database(),
+                false,
+                List.of("public"),
+                host::awaitLeases,
+                names -> host.awaitLeases(),
+                host.dropped());
+    }
+
+    private Promise<CatalogSnapshot> current(KvTransaction transaction, PendingChange expected) {
+        return store.load(transaction)
+                .then(catalog -> checkStill(catalog.table(tableId), expected));
+    }
+
+    /** Fails unless the table is still in the same phase of the same change. */
+    static void checkStill(Optional<TableDescriptor> table, PendingChange expected) {
+        if (table.isEmpty()) {
+            throw dropped();
+        }
+        if (table.get()
+                .change()
+                .filter(now -> now.jobId() == expected.jobId() && now.phase() == expected.phase())
+                .isEmpty()) {
+            throw new SqlException(
+                    SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                    "another attempt has continued the schema change");
+        }
+    }
+
+    private static SqlException dropped() {
+        return new SqlException(
+                SqlState.UNDEFINED_TABLE, "the table was dropped during its schema change");
+    }
+}

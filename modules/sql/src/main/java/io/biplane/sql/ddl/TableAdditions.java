@@ -1,0 +1,301 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.TableChange;
+import io.biplane.sql.ast.TableChange.Action;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.Constraint;
+import io.biplane.sql.catalog.ElementState;
+import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.PendingChange;
+import io.biplane.sql.catalog.PendingChange.OtherKey;
+import io.biplane.sql.catalog.PendingChange.Phase;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Collects what a statement adds to a table: columns, indexes and constraints. These can fail on
+ * the table's rows, so the statement's other actions are deferred until they are published. Pure.
+ */
+@NullMarked
+final class TableAdditions {
+    private final TableDescriptor before;
+    private final CatalogSnapshot catalog;
+    private final SchemaSession session;
+    private final TreeSet<Integer> notNull = new TreeSet<>();
+    private final List<Constraint> added = new ArrayList<>();
+    private final List<String> validated = new ArrayList<>();
+    private final List<Action> deferred = new ArrayList<>();
+    private Optional<ConstraintDefinition.PrimaryKey> primaryKey = Optional.empty();
+
+    /** With all additions so far, as if they were public. */
+    private TableDescriptor draft;
+
+    TableAdditions(TableDescriptor table, CatalogSnapshot catalog, SchemaSession session) {
+        this.before = table;
+        this.draft = table;
+        this.catalog = catalog;
+        this.session = session;
+    }
+
+    /** Columns come first, so that constraints can name them in any order. */
+    void addAll(List<Action> actions) {
+        List<Action> rest = new ArrayList<>();
+        for (Action action : actions) {
+            if (!(action instanceof TableChange.AddColumn add)) {
+                if (!isSkipped(action)) {
+                    rest.add(action);
+                }
+            } else if (addColumn(add, rest)) {
+                add.constraints()
+                        .forEach(one -> rest.add(new TableChange.AddConstraint(one, false)));
+            }
+        }
+        for (Action action : rest) {
+            if (action instanceof TableChange.AddConstraint add) {
+                addConstraint(add);
+            } else if (action instanceof TableChange.SetNotNull set) {
+                setNotNull(TableEditor.column(draft, set.column()));
+            } else if (action instanceof TableChange.ValidateConstraint validate) {
+                validate(validate.constraint());
+            } else {
+                deferred.add(action);
+            }
+        }
+    }
+
+    /** IF EXISTS refers to the table as it was, not to what the statement adds. */
+    private boolean isSkipped(Action action) {
+        if (action instanceof TableChange.DropColumn drop) {
+            return drop.isIfExists() && before.ordinal(drop.column().text()).isEmpty();
+        }
+        return action instanceof TableChange.DropConstraint drop
+                && drop.isIfExists()
+                && !TableEditor.hasConstraint(before, drop.constraint().text());
+    }
+
+    /** False if IF NOT EXISTS skips it. */
+    private boolean addColumn(TableChange.AddColumn add, List<Action> earlier) {
+        Name name = add.column().name();
+        if (earlier.stream()
+                .anyMatch(action -> action instanceof TableChange.DropColumn drop
+                        && drop.column().text().equals(name.text()))) {
+            throw SqlError.unsupported(
+                            "dropping and adding a column of the same name in one statement",
+                            "Use two statements.",
+                            name.position())
+                    .toException();
+        }
+        if (add.isIfNotExists() && draft.ordinal(name.text()).isPresent()) {
+            return false;
+        }
+        TableEditor.checkColumnFree(draft, name);
+        TableDefinitions.checkColumnCount(draft.columns().size() + 1, name.position());
+        ColumnDescriptor column = TableDefinitions.column(
+                add.column(), draft.nextColumnId(), List.of(), session.settings());
+        List<ColumnDescriptor> columns = new ArrayList<>(draft.columns());
+        columns.add(column.withNullable(true));
+        draft = draft.toBuilder().columns(columns).build();
+        if (!column.isNullable()) {
+            notNull.add(column.id());
+        }
+        return true;
+    }
+
+    private void setNotNull(ColumnDescriptor column) {
+        if (column.isNullable()) {
+            notNull.add(column.id());
+        }
+    }
+
+    void addIndex(Statement.IndexDefinition index) {
+        draft = IndexDefinitions.add(draft, index, session.settings());
+    }
+
+    private void addConstraint(TableChange.AddConstraint add) {
+        ConstraintDefinition definition = underFreeName(add.constraint());
+        boolean isIndex = definition instanceof ConstraintDefinition.Unique
+                || definition instanceof ConstraintDefinition.PrimaryKey;
+        if (isIndex && add.isNotValid()) {
+            throw SqlError.unsupported(
+                            "NOT VALID on a unique constraint or primary key",
+                            "Leave it out.",
+                            definition.position())
+                    .toException();
+        }
+        if (definition instanceof ConstraintDefinition.Unique unique) {
+            addIndex(unique.index());
+            unique.name()
+                    .filter(name -> draft.constraints().has(name.text()))
+                    .ifPresent(name -> ConstraintDefinitions.checkNameFree(draft, name));
+        } else if (definition instanceof ConstraintDefinition.PrimaryKey key) {
+            addPrimaryKey(key);
+        } else {
+            ConstraintDefinitions.Added result =
+                    ConstraintDefinitions.add(draft, definition, false, catalog, session);
+            draft = result.table();
+            added.add(draft.constraints().named(result.name()).orElseThrow());
+            if (!add.isNotValid()) {
+                validated.add(result.name());
+            }
+        }
+    }
+
+    /**
+     * A constraint that replaces one of the same name has another name until that one is dropped.
+     */
+    private ConstraintDefinition underFreeName(ConstraintDefinition definition) {
+        Optional<Name> taken = definition
+                .name()
+                .filter(name -> deferred.stream()
+                        .anyMatch(action -> action instanceof TableChange.DropConstraint drop
+                                && drop.constraint().text().equals(name.text())));
+        if (taken.isEmpty() || definition instanceof ConstraintDefinition.PrimaryKey) {
+            return definition;
+        }
+        Optional<Name> name =
+                Optional.of(new Name(taken.get().text() + " (new)", taken.get().position()));
+        deferred.add(new TableChange.RenameConstraint(name.get(), taken.get()));
+        if (definition instanceof ConstraintDefinition.Check check) {
+            return new ConstraintDefinition.Check(name, check.condition(), check.position());
+        }
+        if (definition instanceof ConstraintDefinition.ForeignKey key) {
+            return new ConstraintDefinition.ForeignKey(
+                    name,
+                    key.columns(),
+                    key.table(),
+                    key.referenced(),
+                    key.isMatchFull(),
+                    key.onDelete(),
+                    key.onUpdate(),
+                    key.position());
+        }
+        Statement.IndexDefinition index = ((ConstraintDefinition.Unique) definition).index();
+        return new ConstraintDefinition.Unique(new Statement.IndexDefinition(
+                name, true, index.columns(), index.storing(), index.where(), index.position()));
+    }
+
+    private void addPrimaryKey(ConstraintDefinition.PrimaryKey key) {
+        if (deferred.stream()
+                .anyMatch(action -> action instanceof TableChange.DropConstraint drop
+                        && drop.constraint().text().equals(before.primaryKeyName()))) {
+            throw TableEditor.keyIsFixed("replacing a primary key", new Name("", key.position()));
+        }
+        if (TableEditor.hasPrimaryKey(before) || primaryKey.isPresent()) {
+            throw new SqlException(
+                    SqlState.INVALID_TABLE_DEFINITION,
+                    "multiple primary keys for table \"" + before.name() + "\" are not allowed",
+                    key.position());
+        }
+        primaryKey = Optional.of(key);
+        key.columns().forEach(name -> setNotNull(TableEditor.column(draft, name)));
+    }
+
+    private void validate(Name name) {
+        TableEditor.checkConstraint(draft, name);
+        if (!draft.constraints().has(name.text())) {
+            throw new SqlException(
+                    SqlState.WRONG_OBJECT_TYPE,
+                    "constraint \"" + name.text() + "\" of relation \"" + draft.name()
+                            + "\" is not a foreign key or check constraint",
+                    name.position());
+        }
+        if (!draft.constraints().isValidated(name.text())) {
+            validated.add(name.text());
+        }
+    }
+
+    boolean isEmpty() {
+        return draft.equals(before)
+                && notNull.isEmpty()
+                && validated.isEmpty()
+                && primaryKey.isEmpty();
+    }
+
+    List<Action> deferred() {
+        return deferred;
+    }
+
+    /** Ids of the tables that new foreign keys reference. */
+    List<Long> referenced() {
+        return added.stream()
+                .filter(Constraint.ForeignKey.class::isInstance)
+                .map(key -> ((Constraint.ForeignKey) key).tableId())
+                .toList();
+    }
+
+    /**
+     * The table in the first phase of the change, which has no job yet.
+     *
+     * @param deferredSql the text of {@link #deferred}
+     */
+    TableDescriptor started(List<String> deferredSql) {
+        TableDescriptor table = primaryKey.map(this::withOtherKey).orElse(draft);
+        List<Long> ids = table.indexes().stream()
+                .map(IndexDescriptor::id)
+                .filter(id -> id >= before.nextIndexId())
+                .toList();
+        Optional<OtherKey> otherKey = primaryKey.map(
+                key -> new OtherKey(ids.get(ids.size() - 1), ids.subList(0, ids.size() - 1)));
+        boolean hasElements = !ids.isEmpty() || table.nextColumnId() > before.nextColumnId();
+        return table.toBuilder()
+                .columns(table.columns().stream()
+                        .map(column -> column.id() < before.nextColumnId()
+                                ? column
+                                : column.withState(ElementState.DELETE_ONLY))
+                        .toList())
+                .indexes(table.indexes().stream()
+                        .map(index -> ids.contains(index.id())
+                                ? index.withState(ElementState.DELETE_ONLY)
+                                : index)
+                        .toList())
+                .constraints(before.constraints())
+                .change(Optional.of(new PendingChange(
+                        0,
+                        hasElements ? Phase.STARTING : Phase.BACKFILLING,
+                        List.copyOf(notNull),
+                        List.copyOf(added),
+                        List.copyOf(validated),
+                        otherKey,
+                        deferredSql)))
+                .build();
+    }
+
+    /** Entries lead to their rows by the primary key, so every index is built again. */
+    private TableDescriptor withOtherKey(ConstraintDefinition.PrimaryKey key) {
+        List<Integer> ordinals = new ArrayList<>();
+        for (Name name : key.columns()) {
+            int ordinal = draft.ordinal(name.text()).orElseThrow();
+            IndexDefinitions.checkIndexable(draft.column(ordinal).type().kind(), name);
+            if (ordinals.contains(ordinal)) {
+                throw new SqlException(
+                        SqlState.DUPLICATE_COLUMN,
+                        "column \"" + name.text() + "\" appears twice in primary key constraint",
+                        name.position());
+            }
+            ordinals.add(ordinal);
+        }
+        String name = key.name().map(Name::text).orElse(draft.name() + "_pkey");
+        if (!name.equals(draft.primaryKeyName())) {
+            IndexDefinitions.checkNameFree(draft, name, key.position());
+        }
+        key.name().ifPresent(given -> ConstraintDefinitions.checkNameFree(draft, given));
+        TableDescriptor table = draft;
+        for (IndexDescriptor index : before.indexes()) {
+            table = table.with(index.withId(table.nextIndexId()));
+        }
+        return table.with(ChangePhases.wholeRows(table, table.nextIndexId(), name, ordinals));
+    }
+}

@@ -1,0 +1,310 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.sql.admin.SchemaJobs;
+import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.Query.TableName;
+import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.TableChange;
+import io.biplane.sql.ast.TableChange.Action;
+import io.biplane.sql.bind.IndexNames;
+import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.CatalogKeys;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.PendingChange;
+import io.biplane.sql.catalog.PendingChange.Phase;
+import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvSavepoint;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.parse.AlterSyntax;
+import io.biplane.sql.parse.Unparser;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Begins one {@link TableChange} in a transaction. A change that needs several versions of the
+ * descriptor is left pending, for a {@link SchemaChanger}.
+ */
+@NullMarked
+public final class TableChanges {
+    /** What follows the transaction. */
+    public sealed interface Outcome {}
+
+    /** @param isChanged false if IF EXISTS or the like has left nothing to do */
+    public record Done(boolean isChanged) implements Outcome {}
+
+    public record Pending(long tableId, long jobId, boolean isPublished) implements Outcome {}
+
+    /** Nothing was written, because a table has a pending change. */
+    public record Blocked(long jobId) implements Outcome {}
+
+    private final CatalogStore store;
+    private final KvTransaction transaction;
+    private final SchemaSession session;
+    private final CatalogSnapshot catalog;
+    private final Optional<SchemaJobs> jobs;
+    private final Set<Long> made;
+
+    /**
+     * @param catalog as {@code transaction} has read it
+     * @param jobs absent if the session runs a pending change itself
+     * @param made ids of the tables that the transaction has created
+     */
+    public TableChanges(
+            CatalogStore store,
+            KvTransaction transaction,
+            SchemaSession session,
+            CatalogSnapshot catalog,
+            Optional<SchemaJobs> jobs,
+            Set<Long> made) {
+        this.store = store;
+        this.transaction = transaction;
+        this.session = session;
+        this.catalog = catalog;
+        this.jobs = jobs;
+        this.made = made;
+    }
+
+    /** The tables that a statement changes; none if IF EXISTS finds none. */
+    public static List<TableDescriptor> targets(
+            TableChange change, CatalogSnapshot catalog, String database) {
+        if (change instanceof TableChange.Alter alter) {
+            return table(catalog, database, alter.table(), alter.isIfExists());
+        }
+        if (change instanceof TableChange.RenameTable rename) {
+            return table(catalog, database, rename.table(), rename.isIfExists());
+        }
+        if (change instanceof Statement.CreateIndex create) {
+            return table(catalog, database, create.table(), false);
+        }
+        if (change instanceof Statement.DropIndex drop) {
+            return owner(catalog, database, drop.index(), drop.isIfExists());
+        }
+        if (change instanceof TableChange.RenameIndex rename) {
+            return owner(catalog, database, rename.index(), rename.isIfExists());
+        }
+        TableChange.Truncate truncate = (TableChange.Truncate) change;
+        return ConstraintDependencies.truncated(
+                catalog,
+                truncate.tables().stream()
+                        .flatMap(name -> table(catalog, database, name, false).stream())
+                        .distinct()
+                        .toList(),
+                truncate.isCascade());
+    }
+
+    private static List<TableDescriptor> table(
+            CatalogSnapshot catalog, String database, TableName name, boolean isIfExists) {
+        Optional<TableDescriptor> table = isIfExists
+                ? IndexNames.tableIfExists(catalog, database, name)
+                : Optional.of(TableNames.resolve(catalog, database, name));
+        return table.map(found -> TableNames.changed(found, name)).stream().toList();
+    }
+
+    private static List<TableDescriptor> owner(
+            CatalogSnapshot catalog,
+            String database,
+            TableChange.IndexName index,
+            boolean isIfExists) {
+        Optional<TableDescriptor> table = IndexNames.owner(catalog, database, index);
+        if (table.isEmpty() && !isIfExists) {
+            throw IndexNames.undefined(index.name());
+        }
+        return table.stream().toList();
+    }
+
+    public Promise<Outcome> begin(TableChange change) {
+        List<TableDescriptor> tables = targets(change, catalog, session.database());
+        Optional<PendingChange> other =
+                tables.stream().flatMap(table -> table.change().stream()).findFirst();
+        if (other.isPresent()) {
+            return Promise.ready(new Blocked(other.get().jobId()));
+        }
+        if (tables.isEmpty()) {
+            return Promise.ready(new Done(false));
+        }
+        if (change instanceof TableChange.Truncate truncate) {
+            return truncate(tables, truncate);
+        }
+        TableDescriptor table = tables.get(0);
+        if (change instanceof TableChange.RenameTable rename) {
+            return rename(table, rename.name());
+        }
+        TableAdditions additions = new TableAdditions(table, catalog, session);
+        if (change instanceof TableChange.Alter alter) {
+            additions.addAll(alter.actions());
+        } else if (change instanceof Statement.CreateIndex create) {
+            if (create.isIfNotExists()
+                    && create.index()
+                            .name()
+                            .flatMap(name -> table.index(name.text()))
+                            .isPresent()) {
+                return Promise.ready(new Done(false));
+            }
+            additions.addIndex(create.index());
+        }
+        return additions.isEmpty()
+                ? edit(table, change, additions.deferred())
+                : add(additions, change);
+    }
+
+    private TableEditor editor(TableDescriptor table) {
+        return new TableEditor(store, transaction, session, catalog, table);
+    }
+
+    /** A change that adds nothing is published at once. */
+    private Promise<Outcome> edit(TableDescriptor table, TableChange change, List<Action> actions) {
+        TableEditor editor = editor(table.toBuilder()
+                .change(Optional.of(
+                        PendingChange.removing(0, Phase.DROPPING, List.of(), Optional.empty())))
+                .build());
+        if (change instanceof Statement.DropIndex drop) {
+            Name name = drop.index().name();
+            editor.dropIndex(
+                    table.index(name.text())
+                            .orElseThrow(
+                                    () -> TableEditor.keyIsFixed("dropping a primary key", name)),
+                    drop.isCascade());
+        } else if (change instanceof TableChange.RenameIndex rename) {
+            editor.renameIndex(rename.index().name().text(), rename.name());
+        } else if (actions.isEmpty()) {
+            return Promise.ready(new Done(false));
+        }
+        actions.forEach(editor::apply);
+        return Promise.ready(store(editor, change));
+    }
+
+    private Promise<Outcome> add(TableAdditions additions, TableChange change) {
+        TableEditor editor = editor(additions.started(tryOut(additions)));
+        // Its own transaction cannot wait for the leases on a table that it starts to reference.
+        List<QualifiedName> leased = additions.referenced().stream()
+                .filter(id -> made.contains(editor.table().id()) && !made.contains(id))
+                .map(id -> catalog.qualifiedName(catalog.table(id).orElseThrow()))
+                .toList();
+        return (leased.isEmpty() ? Promise.ready(true) : session.endLeases().apply(leased))
+                .map(ended -> store(editor, change));
+    }
+
+    /** Reports errors of the deferred actions before any work is done, and returns their text. */
+    private List<String> tryOut(TableAdditions additions) {
+        if (additions.deferred().isEmpty()) {
+            return List.of();
+        }
+        TableDescriptor started = additions.started(List.of());
+        TableEditor editor = editor(started.toBuilder()
+                .constraints(started.change().orElseThrow().added().stream()
+                        .reduce(
+                                started.constraints(),
+                                (all, one) -> all.with(one),
+                                (first, second) -> second))
+                .build());
+        KvSavepoint savepoint = transaction.savepoint();
+        try {
+            editor.publish(List.of());
+            List<String> texts = new ArrayList<>();
+            for (Action action : additions.deferred()) {
+                editor.apply(action);
+                texts.add(
+                        action instanceof TableChange.SetDefault set
+                                        && set.value().isPresent()
+                                ? "ALTER COLUMN " + Unparser.name(set.column().text())
+                                        + " SET DEFAULT "
+                                        + TableEditor.column(editor.table(), set.column())
+                                                .defaultSql()
+                                                .orElseThrow()
+                                : AlterSyntax.unparse(action));
+            }
+            return texts;
+        } finally {
+            savepoint.rollBack();
+            savepoint.release();
+        }
+    }
+
+    private Outcome store(TableEditor editor, TableChange change) {
+        editor.store();
+        TableDescriptor table = editor.table();
+        if (table.change().isEmpty()) {
+            return new Done(true);
+        }
+        PendingChange pending = table.change().get();
+        long jobId = jobs.map(port -> port.create(
+                        transaction, table.id(), Unparser.unparse(change), !pending.isAdding()))
+                .orElse(0L);
+        editor.replace(
+                table.toBuilder().change(Optional.of(pending.runBy(jobId))).build());
+        editor.store();
+        return new Pending(table.id(), jobId, !pending.isAdding());
+    }
+
+    private Promise<Outcome> rename(TableDescriptor table, Name name) {
+        QualifiedName old = catalog.qualifiedName(table);
+        QualifiedName renamed = new QualifiedName(old.database(), name.text());
+        return store.name(transaction, renamed).flatMap(entry -> {
+            if (entry.tableId().isPresent()) {
+                throw new SqlException(
+                        SqlState.DUPLICATE_TABLE,
+                        "relation \"" + name.text() + "\" already exists",
+                        name.position());
+            }
+            // As for CREATE TABLE: no server may still resolve the name to another table.
+            Promise<?> free = entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
+            return free.map(released -> {
+                store.drop(transaction, table.id(), old);
+                store.create(
+                        transaction,
+                        renamed,
+                        TableEditor.withPredicatesRenamed(table, "", "")
+                                .next()
+                                .name(name.text())
+                                .build());
+                return new Done(true);
+            });
+        });
+    }
+
+    /**
+     * Gives each table new, empty indexes. A server with a lease on the old version would
+     * acknowledge writes to the old ones, so the leases end first.
+     */
+    private Promise<Outcome> truncate(List<TableDescriptor> tables, TableChange.Truncate truncate) {
+        List<QualifiedName> leased = tables.stream()
+                .filter(table -> !made.contains(table.id()))
+                .map(catalog::qualifiedName)
+                .toList();
+        return (leased.isEmpty() ? Promise.ready(true) : session.endLeases().apply(leased))
+                .flatMap(ended -> {
+                    Promise<?> all = Promise.ready(true);
+                    for (TableDescriptor table : tables) {
+                        all = all.flatMap(before -> truncate(table, truncate.restartsIdentity()));
+                    }
+                    return all.map(done -> new Done(true));
+                });
+    }
+
+    private Promise<?> truncate(TableDescriptor table, boolean restartsIdentity) {
+        TreeMap<Long, Long> newIds = new TreeMap<>();
+        long nextId = table.nextIndexId();
+        TableDescriptor.Builder emptied = table.next().primaryIndexId(nextId++);
+        session.dropped().index(transaction, table, table.primaryIndexId(), table.primaryKeyName());
+        List<IndexDescriptor> indexes = new ArrayList<>();
+        for (IndexDescriptor index : table.indexes()) {
+            session.dropped().index(transaction, table, index.id(), index.name());
+            newIds.put(index.id(), nextId);
+            indexes.add(index.withId(nextId++));
+        }
+        store.change(transaction, emptied.indexes(indexes).nextIndexId(nextId).build());
+        transaction.delete(CatalogKeys.unleasable(store.tenantPrefix(), table.id()));
+        return session.dropped().replaced(transaction, table.id(), newIds);
+    }
+}

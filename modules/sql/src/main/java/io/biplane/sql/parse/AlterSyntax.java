@@ -1,0 +1,259 @@
+package io.biplane.sql.parse;
+
+import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.TableChange;
+import io.biplane.sql.ast.TableChange.Action;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** ALTER TABLE, ALTER INDEX and TRUNCATE from their parse trees, and back to text. */
+@NullMarked
+public final class AlterSyntax {
+    /** First words of PostgreSQL's other actions. */
+    private static final List<String> OTHER_ACTIONS = List.of(
+            "attach",
+            "cluster",
+            "detach",
+            "disable",
+            "enable",
+            "expression",
+            "force",
+            "generated",
+            "identity",
+            "inherit",
+            "no",
+            "of",
+            "partition",
+            "replica",
+            "reset",
+            "restart",
+            "set");
+
+    private final ExprBuilder exprs;
+
+    AlterSyntax(ExprBuilder exprs) {
+        this.exprs = exprs;
+    }
+
+    TableChange build(BiplaneSqlParser.TableChangeContext context) {
+        boolean isIfExists = context.IF() != null;
+        if (context.TRUNCATE() != null) {
+            boolean restarts =
+                    context.counters != null && Names.text(context.counters).equals("restart");
+            if (context.counters != null && !restarts) {
+                RangeBuilder.expect("continue", context.counters);
+            }
+            return new TableChange.Truncate(
+                    context.tableName().stream().map(Names::table).toList(),
+                    restarts,
+                    context.CASCADE() != null);
+        }
+        if (context.indexName() != null) {
+            if (context.otherAction() != null) {
+                throw unsupported("ALTER INDEX", context.otherAction());
+            }
+            return new TableChange.RenameIndex(
+                    isIfExists, index(context.indexName()), Names.name(context.newName));
+        }
+        if (context.newName != null) {
+            return new TableChange.RenameTable(
+                    isIfExists, Names.table(context.tableName(0)), Names.name(context.newName));
+        }
+        return new TableChange.Alter(
+                isIfExists,
+                Names.table(context.tableName(0)),
+                context.alterAction().stream().map(this::action).toList());
+    }
+
+    static TableChange.IndexName index(BiplaneSqlParser.IndexNameContext context) {
+        return new TableChange.IndexName(
+                Optional.ofNullable(context.table).map(Names::table), Names.table(context.index));
+    }
+
+    private Action action(BiplaneSqlParser.AlterActionContext context) {
+        if (context.otherAction() != null) {
+            throw unsupported("ALTER TABLE", context.otherAction());
+        }
+        TableBuilder tables = new TableBuilder(exprs);
+        if (context.tableConstraint() != null) {
+            if (context.valid != null) {
+                RangeBuilder.expect("valid", context.valid);
+            }
+            return new TableChange.AddConstraint(
+                    tables.constraint(context.tableConstraint()), context.valid != null);
+        }
+        if (context.columnDefinition() != null) {
+            List<ConstraintDefinition> constraints = new ArrayList<>();
+            Statement.ColumnDefinition column =
+                    tables.column(context.columnDefinition(), constraints);
+            return new TableChange.AddColumn(context.IF() != null, column, constraints);
+        }
+        Name subject = Names.name(context.subject);
+        boolean isConstraint = context.CONSTRAINT() != null;
+        if (context.columnAction() != null) {
+            return action(subject, context.columnAction());
+        }
+        if (context.VALIDATE() != null) {
+            return new TableChange.ValidateConstraint(subject);
+        }
+        if (context.newName != null) {
+            Name name = Names.name(context.newName);
+            return isConstraint
+                    ? new TableChange.RenameConstraint(subject, name)
+                    : new TableChange.RenameColumn(subject, name);
+        }
+        boolean isCascade = context.CASCADE() != null;
+        return isConstraint
+                ? new TableChange.DropConstraint(context.IF() != null, subject, isCascade)
+                : new TableChange.DropColumn(context.IF() != null, subject, isCascade);
+    }
+
+    private Action action(Name column, BiplaneSqlParser.ColumnActionContext context) {
+        if (context.otherAction() != null) {
+            throw unsupported("ALTER COLUMN", context.otherAction());
+        }
+        Optional<Expr> expr = Optional.ofNullable(context.expr()).map(exprs::expr);
+        if (context.typeName() != null) {
+            if (context.data != null) {
+                RangeBuilder.expect("data", context.data);
+            }
+            return new TableChange.SetType(column, exprs.typeName(context.typeName()), expr);
+        }
+        if (context.DEFAULT() != null) {
+            return new TableChange.SetDefault(column, expr);
+        }
+        return context.SET() != null
+                ? new TableChange.SetNotNull(column)
+                : new TableChange.DropNotNull(column);
+    }
+
+    private static SqlException unsupported(String statement, ParserRuleContext action) {
+        if (!OTHER_ACTIONS.contains(action.getStart().getText().toLowerCase(Locale.ROOT))) {
+            return SqlParser.syntaxError(action.getStart());
+        }
+        String words = action.getChild(0).getText()
+                + (action.getChildCount() > 1 ? " " + action.getChild(1).getText() : "");
+        return SqlError.unsupported(
+                        statement + " ... " + words.toUpperCase(Locale.ROOT),
+                        "Leave it out: docs/schema-changes.md lists what can be altered.",
+                        Names.position(action))
+                .toException();
+    }
+
+    static String unparse(TableChange change) {
+        if (change instanceof TableChange.Alter alter) {
+            return "ALTER TABLE " + ifExists(alter.isIfExists()) + Unparser.table(alter.table())
+                    + " " + Unparser.list(alter.actions(), AlterSyntax::unparse);
+        }
+        if (change instanceof TableChange.RenameTable rename) {
+            return "ALTER TABLE " + ifExists(rename.isIfExists()) + Unparser.table(rename.table())
+                    + " RENAME TO " + name(rename.name());
+        }
+        if (change instanceof TableChange.RenameIndex rename) {
+            return "ALTER INDEX " + ifExists(rename.isIfExists()) + unparse(rename.index())
+                    + " RENAME TO " + name(rename.name());
+        }
+        if (change instanceof Statement.DropIndex drop) {
+            return "DROP INDEX " + ifExists(drop.isIfExists()) + unparse(drop.index())
+                    + cascade(drop.isCascade());
+        }
+        TableChange.Truncate truncate = (TableChange.Truncate) change;
+        return "TRUNCATE TABLE " + Unparser.list(truncate.tables(), Unparser::table)
+                + (truncate.restartsIdentity() ? " RESTART IDENTITY" : "")
+                + cascade(truncate.isCascade());
+    }
+
+    private static String unparse(TableChange.IndexName index) {
+        return index.table().map(table -> Unparser.table(table) + "@").orElse("")
+                + Unparser.table(index.path());
+    }
+
+    /** The action that {@code text} stands for within ALTER TABLE. */
+    public static Action parse(String text) {
+        return ((TableChange.Alter) SqlParser.parse("ALTER TABLE t " + text).statement())
+                .actions()
+                .get(0);
+    }
+
+    /** The inverse of {@link #parse}. */
+    public static String unparse(Action action) {
+        if (action instanceof TableChange.AddColumn add) {
+            StringBuilder text = new StringBuilder("ADD COLUMN ")
+                    .append(add.isIfNotExists() ? "IF NOT EXISTS " : "")
+                    .append(TableUnparser.column(add.column()));
+            add.constraints().forEach(one -> text.append(' ').append(onColumn(one)));
+            return text.toString();
+        }
+        if (action instanceof TableChange.AddConstraint add) {
+            return "ADD " + TableUnparser.constraint(add.constraint())
+                    + (add.isNotValid() ? " NOT VALID" : "");
+        }
+        if (action instanceof TableChange.DropColumn drop) {
+            return "DROP COLUMN " + ifExists(drop.isIfExists()) + name(drop.column())
+                    + cascade(drop.isCascade());
+        }
+        if (action instanceof TableChange.DropConstraint drop) {
+            return "DROP CONSTRAINT " + ifExists(drop.isIfExists()) + name(drop.constraint())
+                    + cascade(drop.isCascade());
+        }
+        if (action instanceof TableChange.RenameColumn rename) {
+            return "RENAME COLUMN " + name(rename.column()) + " TO " + name(rename.name());
+        }
+        if (action instanceof TableChange.RenameConstraint rename) {
+            return "RENAME CONSTRAINT " + name(rename.constraint()) + " TO " + name(rename.name());
+        }
+        if (action instanceof TableChange.ValidateConstraint validate) {
+            return "VALIDATE CONSTRAINT " + name(validate.constraint());
+        }
+        if (action instanceof TableChange.SetDefault set) {
+            return "ALTER COLUMN " + name(set.column())
+                    + set.value()
+                            .map(value -> " SET DEFAULT " + Unparser.unparse(value))
+                            .orElse(" DROP DEFAULT");
+        }
+        if (action instanceof TableChange.SetType set) {
+            return "ALTER COLUMN " + name(set.column()) + " TYPE " + ExprUnparser.type(set.type())
+                    + Unparser.clause(" USING ", set.using());
+        }
+        return action instanceof TableChange.SetNotNull set
+                ? "ALTER COLUMN " + name(set.column()) + " SET NOT NULL"
+                : "ALTER COLUMN " + name(((TableChange.DropNotNull) action).column())
+                        + " DROP NOT NULL";
+    }
+
+    /** A constraint without the list that names its column. */
+    private static String onColumn(ConstraintDefinition constraint) {
+        String text = TableUnparser.constraint(constraint);
+        if (constraint instanceof ConstraintDefinition.ForeignKey key) {
+            return text.replace("FOREIGN KEY " + Unparser.names(key.columns()) + " ", "");
+        }
+        if (constraint instanceof ConstraintDefinition.Check) {
+            return text;
+        }
+        return constraint.name().map(name -> "CONSTRAINT " + name(name) + " ").orElse("")
+                + (constraint instanceof ConstraintDefinition.Unique ? "UNIQUE" : "PRIMARY KEY");
+    }
+
+    private static String name(Name name) {
+        return Unparser.name(name.text());
+    }
+
+    private static String ifExists(boolean isWritten) {
+        return isWritten ? "IF EXISTS " : "";
+    }
+
+    private static String cascade(boolean isWritten) {
+        return isWritten ? " CASCADE" : "";
+    }
+}

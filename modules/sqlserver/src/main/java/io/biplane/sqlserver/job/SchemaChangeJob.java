@@ -1,0 +1,160 @@
+package io.biplane.sqlserver.job;
+
+import io.biplane.base.key.Timestamp;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.ddl.ChangeHost;
+import io.biplane.sql.ddl.SchemaChanger;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sql.exec.TxnPriority;
+import io.biplane.sql.scalar.EvalContext;
+import io.biplane.sql.scalar.Evaluators;
+import io.biplane.sql.scalar.SessionInfo;
+import io.biplane.sql.types.TimestampText;
+import io.biplane.sqlserver.control.GcJobs;
+import io.biplane.sqlserver.control.LeaseHolders;
+import io.biplane.sqlserver.control.SchemaChangeJobs;
+import io.biplane.sqlserver.record.JobProgress;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Runs a {@link SchemaChanger} as a job. Its progress is the cursor of the backfill. */
+public final class SchemaChangeJob implements JobType {
+    /** Tries of a read. Our choice: its uncertainty ends within a few. */
+    private static final int READS_MAX = 100;
+
+    private final long rowNanos;
+
+    /** @param rowNanos CPU time of decoding or encoding a row */
+    public SchemaChangeJob(long rowNanos) {
+        this.rowNanos = rowNanos;
+    }
+
+    @Override
+    public String name() {
+        return SchemaChangeJobs.JOB_TYPE;
+    }
+
+    @Override
+    public Promise<JobEnd> resume(JobContext job) {
+        SchemaChanger changer = changer(job);
+        return (SchemaChangeJobs.Payload.of(job.record()).isRollback()
+                        ? changer.revert()
+                        : changer.run())
+                .<JobEnd>map(done -> new JobEnd.Succeeded(new byte[0]))
+                // A job's row has no room for a detail, which names the offending key.
+                .recover(error -> Promise.failed(
+                        error.detail().isEmpty()
+                                ? error
+                                : SqlError.of(
+                                                error.state(),
+                                                error.message() + ": " + error.detail())
+                                        .hint(error.hint())));
+    }
+
+    @Override
+    public Promise<Boolean> revert(JobContext job) {
+        return changer(job).revert();
+    }
+
+    private SchemaChanger changer(JobContext job) {
+        return new SchemaChanger(
+                TenantKeys.prefix(job.control().server().tenant()),
+                new Host(job),
+                SchemaChangeJobs.Payload.of(job.record()).tableId(),
+                job.id());
+    }
+
+    private final class Host implements ChangeHost {
+        private final JobContext job;
+
+        Host(JobContext job) {
+            this.job = job;
+        }
+
+        @Override
+        public Promise<Boolean> step(
+                Progress progress, Function<KvTransaction, Promise<Boolean>> writes) {
+            JobProgress next =
+                    new JobProgress(progress.fraction(), progress.status(), progress.cursor());
+            return job.write(
+                    writes,
+                    (row, done) -> progress.isPublished()
+                            ? row.with(next).notCancelable()
+                            : row.with(next));
+        }
+
+        @Override
+        public byte[] cursor() {
+            return job.record().progress().state();
+        }
+
+        @Override
+        public boolean isPublished() {
+            return !job.record().spec().isCancelable();
+        }
+
+        @Override
+        public <T> Promise<T> write(
+                TxnPriority priority, Function<KvTransaction, Promise<T>> body) {
+            KvTransaction transaction = job.kv().begin(TxnOptions.EXPLICIT);
+            transaction.setPriority(priority);
+            return inBackground(transaction, body);
+        }
+
+        @Override
+        public <T> Promise<T> read(Function<KvTransaction, Promise<T>> body) {
+            return read(body, job.kv().uncertainTo(), 0);
+        }
+
+        private <T> Promise<T> read(
+                Function<KvTransaction, Promise<T>> body, Timestamp uncertainTo, int attempt) {
+            return inBackground(
+                            job.kv()
+                                    .begin(new TxnOptions(
+                                            true, true, attempt, Optional.of(uncertainTo))),
+                            body)
+                    .recover(error -> error.isRetryable() && attempt < READS_MAX
+                            ? read(body, uncertainTo, attempt + 1)
+                            : Promise.failed(error));
+        }
+
+        private <T> Promise<T> inBackground(
+                KvTransaction transaction, Function<KvTransaction, Promise<T>> body) {
+            job.kv().setBackground(true);
+            Promise<T> result = transaction.commitAfter(body);
+            result.onComplete(outcome -> job.kv().setBackground(false));
+            return result;
+        }
+
+        @Override
+        public Promise<Boolean> awaitLeases() {
+            return LeaseHolders.await(job.control());
+        }
+
+        @Override
+        public Promise<Boolean> work(int rows) {
+            return job.work(rows * rowNanos);
+        }
+
+        /** {@code now()} is the time of the statement, in every attempt. */
+        @Override
+        public EvalContext eval() {
+            return new EvalContext(
+                    new Object[0],
+                    job.record().createdAtNanos() / 1_000 - TimestampText.EPOCH_MICROS,
+                    job.control().server()::uniqueId,
+                    Evaluators.create(),
+                    new SessionInfo.Drawing(job.services().random("backfill")));
+        }
+
+        @Override
+        public DroppedData dropped() {
+            return new GcJobs(job.control());
+        }
+    }
+}
