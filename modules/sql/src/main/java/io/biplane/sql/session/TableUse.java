@@ -73,6 +73,6 @@ record TableUse(TableDescriptor table, ObjectPrivilege privilege) {
         if (statement instanceof Statement.SplitPoints) {
             return List.of(INSERT);
         }
-        throw InvariantViolation.noCase(statement);
+        throw new InvariantViolation("no table is changed by " + statement);
     }
 }

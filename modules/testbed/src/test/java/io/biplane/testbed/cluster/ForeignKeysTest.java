@@ -7,6 +7,7 @@ import io.biplane.testbed.cluster.Contenders.Session;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +175,43 @@ class ForeignKeysTest {
                 "WITH w AS (UPDATE t SET v = 0 WHERE k = 2) SELECT 1",
                 "WITH w AS (INSERT INTO plain VALUES (2, 2)) SELECT * FROM plain")) {
             assertThat(ada.result(refused)).as(refused).startsWith("42501");
+        }
+    }
+
+    @Test
+    void when_aCopiedRowHasNoParent_then_theErrorNamesTheConstraint() {
+        PortClient.Connection connection =
+                PortClient.create(cluster.test.sim, "outside").connect("n3");
+        for (String message : List.of(
+                "Startup database=cluster:main/defaultdb user=root",
+                "Query COPY plain FROM STDIN",
+                "CopyData 1\\t1\\n2\\t9\\n",
+                "CopyDone")) {
+            connection.send(MessageLine.bytes(message));
+            cluster.test.runFor(0.3);
+        }
+
+        assertThat(PostgresMessages.lines(connection.heard.toByteArray()))
+                .anyMatch(line -> line.contains("C=23503") && line.contains("n=plain_k_fkey"));
+        assertThat(child.run("SELECT count(*) FROM plain")).isEqualTo("[[0]]");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aStandbyTakesOver_then_itEnforcesTheConstraints() {
+        try (ReplicationPair pair = ReplicationPair.of(1)) {
+            pair.run(ReplicationPair.STANDBY, ReplicationPair.CREATE);
+            pair.run(
+                    "east.main",
+                    "CREATE TABLE p (k INT8 PRIMARY KEY CHECK (k > 0))",
+                    "CREATE TABLE c (k INT8 REFERENCES p)",
+                    "WITH parent AS (INSERT INTO p VALUES (1)) INSERT INTO c VALUES (1)");
+            pair.catchUp(30);
+            pair.run(ReplicationPair.STANDBY, FailoverTest.LATEST);
+            FailoverTest.serve(pair, "west", 5);
+
+            assertThat(pair.error("west.main", "DELETE FROM p")).startsWith("23503");
+            assertThat(pair.error("west.main", "INSERT INTO p VALUES (0)")).startsWith("23514");
         }
     }
 
