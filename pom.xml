@@ -31,6 +31,7 @@
     <module>modules/node</module>
     <module>modules/scenario</module>
     <module>modules/testbed</module>
+    <module>modules/jdbc</module>
     <module>modules/explain</module>
     <module>modules/runner</module>
     <module>modules/report</module>
@@ -93,6 +94,8 @@
     <warnings.fail>true</warnings.fail>
     <!-- Set by the profile "coverage". -->
     <coverage.agent/>
+    <!-- Set by modules whose tests need Biplane's Java agent. -->
+    <tests.agent/>
     <jacoco.version>0.8.16</jacoco.version>
   </properties>
 
@@ -174,7 +177,7 @@
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <argLine>@{coverage.agent} ${jvm.opens} ${tests.compilers} ${tests.pages} ${tests.memory} -Dfile.encoding=UTF-8</argLine>
+            <argLine>@{coverage.agent} ${tests.agent} ${jvm.opens} ${tests.compilers} ${tests.pages} ${tests.memory} -Dfile.encoding=UTF-8</argLine>
             <excludedGroups>${surefire.excludedGroups}</excludedGroups>
             <groups>${surefire.groups}</groups>
             <trimStackTrace>false</trimStackTrace>

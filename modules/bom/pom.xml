@@ -31,6 +31,7 @@
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-scenario</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-testbed</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.biplane</groupId><artifactId>biplane-jdbc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-explain</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-report</artifactId><version>${project.version}</version></dependency>

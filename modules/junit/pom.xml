@@ -11,8 +11,13 @@
   <name>Biplane :: junit</name>
   <description>Chaos tests in JUnit: a simulated cluster as a parameter, many seeds as one test</description>
 
+  <properties>
+    <tests.agent>"-javaagent:${project.build.directory}/agent.jar"</tests.agent>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-report</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-jdbc</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
@@ -21,10 +26,32 @@
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>7.1.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>13.13.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>13.13.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>7.4.17.Final</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <!-- The agent for this module's tests: only a manifest, since "mvn test" builds no jar of biplane-jdbc. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>agent</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <jar destfile="${project.build.directory}/agent.jar">
+                  <manifest><attribute name="Premain-Class" value="io.biplane.jdbc.agent.Agent"/></manifest>
+                </jar>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Three versions of JUnit, each with its console launcher, for ConsoleLauncherTest. -->
         <artifactId>maven-dependency-plugin</artifactId>

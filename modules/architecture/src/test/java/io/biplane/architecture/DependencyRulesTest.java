@@ -28,6 +28,7 @@ class DependencyRulesTest {
             "recovery",
             "node",
             "testbed",
+            "jdbc",
             "explain",
             "runner",
             "report",

@@ -27,6 +27,7 @@ class DeterminismRulesTest {
             "io.biplane.search",
             "io.biplane.cli",
             "io.biplane.junit",
+            "io.biplane.jdbc",
             "io.biplane.bench",
             "io.biplane.raft.truth",
             "io.biplane.storage.file.FileDisk",

@@ -1,5 +1,7 @@
 package io.biplane.junit;
 
+import io.biplane.jdbc.agent.Agent;
+import io.biplane.jdbc.agent.Replacements;
 import io.biplane.junit.bytecode.LostAssertions;
 import io.biplane.junit.bytecode.RealTimeUse;
 import io.biplane.junit.bytecode.TestCode;
@@ -47,7 +49,15 @@ public final class BiplaneExtension
                 plan.test().classes(),
                 plan.scenario().ownClasses(),
                 RealTimeAllowed.class);
-        RealTimeUse.refuse(code);
+        if (plan.test().isApplication()) {
+            Agent.problem(plan.test().type(), FailureText.build()).ifPresent(problem -> {
+                throw TestPlan.refused(plan.test(), problem);
+            });
+            RealTimeUse.refuseUncovered(
+                    code, new Replacements(plan.test().type().getClassLoader()));
+        } else {
+            RealTimeUse.refuse(code);
+        }
         TestCode whole = code.withWhatIsAllowed();
         LostAssertions.refuse(whole);
         UnseenExtensions.refuse(whole, plan.test().classes());

@@ -32,6 +32,10 @@ import java.lang.annotation.Target;
  * machines, which process their messages in a random order. Each seed gets a new instance of the
  * class. JUnit creates one more outside any run, so a constructor must only store its arguments.
  *
+ * <p>A test with a {@code DataSource}, {@code Database} or {@code ExecutorService} parameter runs
+ * an application's own JDBC code and threads in virtual time. It needs the Java agent, and has no
+ * default load unless it also takes a {@code Load} or {@code History}.
+ *
  * <p>A seed fails if the test throws or an invariant is violated: no acknowledged write is lost, no
  * answer is out of order, and Raft and leases are safe. For each kind of failure, one seed is
  * reported, rerun with a full report, and saved in {@code src/test/biplane}. Saved seeds always

@@ -99,6 +99,7 @@ record SeedInvocation(
         if (result.isBroken()) {
             // A known bug is looked at when its seed is asked for, and costs one run until then.
             boolean isKnown = (!why.isEmpty() || alone.isPresent()) && plan.isKnownBug(result);
+            String repeated = plan.test().isApplication() ? repetition(trial, result) : "";
             String text;
             try {
                 text = told(context, trial, run, wanted.part().isWhole() && !isKnown, folder);
@@ -108,6 +109,7 @@ record SeedInvocation(
                 }
                 text = FailureText.of(plan, result, wanted.part(), List.of(STOPPED), folder);
             }
+            text += repeated;
             if (isKnown) {
                 throw new TestAbortedException(
                         "fails as expected, " + plan.knownBug().get().value() + "\n" + text);
@@ -143,6 +145,22 @@ record SeedInvocation(
                             + FailureText.replay(plan.test(), seed, Part.WHOLE));
         }
         alone.ifPresent(search -> search.refuseWhatShowsNothing(List.of(result)));
+    }
+
+    /** Runs a failure again, since an application may depend on more than its seed. */
+    private String repetition(Trial trial, TrialResult first) {
+        TrialResult second =
+                trial.run(wanted.seed(), wanted.part(), Optional.empty()).result();
+        boolean isSameFailure = second.kind().equals(first.kind());
+        if (isSameFailure && second.digests().equals(first.digests())) {
+            return "\nThe seed ran twice, and the failure repeated exactly.\n";
+        }
+        return "\nThe seed ran twice, and did not repeat: the second run "
+                + (isSameFailure
+                        ? "failed in the same way after other events"
+                        : second.isBroken() ? "failed with " + second.kind() : "passed")
+                + ". Look for static state, and for threads, clocks or randomness in a library that"
+                + " the agent does not rewrite.\n";
     }
 
     /** The failure of a run, or of the smallest part of it that has the same. */

@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * What a test's annotations and the configuration ask for.
@@ -85,9 +86,8 @@ record TestPlan(
         TestName name = new TestName(
                 elements.classes(),
                 method.getName(),
-                elements.called()
-                        .flatMap(called -> Arrays.stream(called.getParameterTypes()))
-                        .anyMatch(Injected::isWithoutClusters));
+                takes(elements, Injected::isWithoutClusters),
+                takes(elements, Injected::isOfApplication));
         refuseOtherKinds(name, method);
         refuseConcurrent(name, context);
         for (Class<?> type : name.classes()) {
@@ -202,6 +202,12 @@ record TestPlan(
                 });
     }
 
+    private static boolean takes(TestElements elements, Predicate<Class<?>> isParameter) {
+        return elements.called()
+                .flatMap(called -> Arrays.stream(called.getParameterTypes()))
+                .anyMatch(isParameter);
+    }
+
     private static TestScenario scenario(TestElements elements, TestName name) {
         if (name.isWithoutClusters()) {
             refuseClusters(elements.method(), name);
@@ -211,6 +217,9 @@ record TestPlan(
         elements.nearest(Nodes.class).ifPresent(scenario::nodes);
         scenario.compare(elements.all(Compare.class));
         elements.nearest(Swarm.class).ifPresent(swarm -> scenario.swarming());
+        if (name.isApplication() && !takes(elements, Injected::isOfLoad)) {
+            scenario.withoutDefaultLoad();
+        }
         return scenario.build(
                 elements.nearest(Clients.class).map(TestElements.Written::annotation));
     }

@@ -49,8 +49,7 @@ record TestScenario(
               sim:
                 nodes: 3
                 virtual_clusters: { main: { ranges: 1 } }
-            load:
-              %s, timeout: 20s }
+            %s
             horizon: 1h
             strict: true
             expect:
@@ -122,6 +121,7 @@ record TestScenario(
         private final List<Change> changes = new ArrayList<>();
         private String path = "";
         private boolean isSwarming;
+        private boolean hasDefaultLoad = true;
 
         /**
          * What an annotation sets.
@@ -249,6 +249,11 @@ record TestScenario(
                     .toList();
         }
 
+        /** An application is its own load. */
+        void withoutDefaultLoad() {
+            hasDefaultLoad = false;
+        }
+
         void swarming() {
             isSwarming = true;
         }
@@ -256,6 +261,7 @@ record TestScenario(
         /** @param clients empty: they read and write */
         TestScenario build(Optional<Clients> clients) {
             Load load = clients.map(Load::of).orElse(KV);
+            boolean hasLoad = clients.isPresent() || hasDefaultLoad;
             if (isSwarming && path.isEmpty()) {
                 throw TestPlan.refused(
                         test,
@@ -272,7 +278,12 @@ record TestScenario(
                 ScenarioFile file = path.isEmpty()
                         ? ScenarioFile.parse(
                                 test.toString(),
-                                DEFAULT.formatted(test, load.begin(), load.checks()),
+                                hasLoad
+                                        ? DEFAULT.formatted(
+                                                test,
+                                                "load:\n  " + load.begin() + ", timeout: 20s }",
+                                                load.checks())
+                                        : DEFAULT.formatted(test, "", ""),
                                 overrides())
                         : ScenarioFile.parse(path, text(), overrides());
                 List<Class<?>> own = OwnClass.require(file);

@@ -393,7 +393,7 @@ final class Trial {
                             run.clusters()::rangeCount),
                     claims,
                     trace,
-                    body::run);
+                    plan.test().isApplication() ? RunningTest.asApplication(body::run) : body::run);
             boolean isCutShort = trace.isCutShort();
             if (isCutShort) {
                 // Also what the test has made of it: it may have caught it, or wrapped it.

@@ -262,6 +262,14 @@ record TrialResult(
         return several.getFailures().stream().map(one -> heading + "\n" + one);
     }
 
+    /** Of each variant that ran. */
+    List<String> digests() {
+        return run.stream()
+                .flatMap(result -> result.variants().stream())
+                .map(variant -> variant.trace().digest())
+                .toList();
+    }
+
     boolean isBroken() {
         return verdict == SwarmRun.Verdict.BROKEN;
     }

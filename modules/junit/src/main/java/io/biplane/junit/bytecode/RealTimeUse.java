@@ -1,11 +1,13 @@
 package io.biplane.junit.bytecode;
 
+import io.biplane.jdbc.agent.Replacements;
 import io.biplane.junit.bytecode.ClassCode.Reference;
 
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -73,8 +75,23 @@ public final class RealTimeUse {
      * @throws ExtensionConfigurationException with file and line of each use
      */
     public static void refuse(TestCode code) {
+        refuse(code, RealTimeUse::isReal);
+    }
+
+    /** Like {@link #refuse}, but accepts what the agent replaces. */
+    public static void refuseUncovered(TestCode code, Replacements agent) {
+        refuse(
+                code,
+                (owner, call) -> isReal(owner, call)
+                        && !agent.covers(
+                                owner,
+                                call.name(),
+                                call.method().substring(call.name().length())));
+    }
+
+    private static void refuse(TestCode code, BiPredicate<String, Reference> isRefused) {
         List<String> uses = code.references().stream()
-                .flatMap(call -> isReal(call, code.project())
+                .flatMap(call -> isReal(call, code.project(), isRefused)
                         ? Stream.of(call.told())
                         : AkkaUse.remedy(call, code.references())
                                 .map(remedy -> call.told() + ": " + remedy)
@@ -92,10 +109,12 @@ public final class RealTimeUse {
     }
 
     /** A call names the class that it is made on, which may have inherited the method. */
-    private static boolean isReal(Reference call, ProjectClasses project) {
+    private static boolean isReal(
+            Reference call, ProjectClasses project, BiPredicate<String, Reference> isRefused) {
         return !call.method().isEmpty()
                 && project.implementing(call.owner(), call.method()).isEmpty()
-                && project.ancestry(call.owner()).stream().anyMatch(owner -> isReal(owner, call));
+                && project.ancestry(call.owner()).stream()
+                        .anyMatch(owner -> isRefused.test(owner, call));
     }
 
     static boolean isReal(String owner, Reference call) {

@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
  *     next one, and the last the method
  * @param method its name
  * @param isWithoutClusters whether it has actors of its own instead
+ * @param isApplication whether it runs an application's own threads and JDBC code
  */
-public record TestName(List<Class<?>> classes, String method, boolean isWithoutClusters) {
+public record TestName(
+        List<Class<?>> classes, String method, boolean isWithoutClusters, boolean isApplication) {
     public TestName {
         classes = List.copyOf(classes);
     }

@@ -43,6 +43,11 @@ final class NodesOffConsole extends Filter<ILoggingEvent> {
         }
     }
 
+    /** Includes the calling thread, which ends with the run. */
+    static void followThread() {
+        RUNS_CLUSTER.set(true);
+    }
+
     /** With each run: consoles are of the user's configuration, which may be read anew. */
     private static synchronized void install() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {

@@ -3,6 +3,7 @@ package io.biplane.junit.logs;
 import io.biplane.testbed.files.NodeLogs;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -17,6 +18,18 @@ public final class QuietLogs {
     /** Has a run done, on whichever thread: one that hangs there holds no level. */
     public static <T> T during(Supplier<T> run) {
         return NodeLogs.isLogback() ? WarningsOnly.during(run) : run.get();
+    }
+
+    /** Returns an action that makes its thread log as the calling thread's run of clusters does. */
+    public static Runnable follower() {
+        Optional<NodeLogs> files = NodeLogs.ofThread();
+        boolean isLogback = NodeLogs.isLogback();
+        return () -> {
+            files.ifPresent(NodeLogs::followThread);
+            if (isLogback) {
+                NodesOffConsole.followThread();
+            }
+        };
     }
 
     /** Does a run of clusters on this thread. */

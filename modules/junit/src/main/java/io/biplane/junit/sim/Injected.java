@@ -1,13 +1,17 @@
 package io.biplane.junit.sim;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.jdbc.socket.JdbcAddress;
 import io.biplane.junit.threads.Confined;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.testbed.history.HistoryEvent;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import java.util.stream.Collectors;
+
+import javax.sql.DataSource;
 
 /** The types a test may have as parameters. */
 public final class Injected {
@@ -18,7 +22,8 @@ public final class Injected {
             new MainSql(),
             new RunChaos(),
             new RunLoad(Optional.empty()),
-            (History) Injected::history);
+            (History) Injected::history,
+            RunDatabase.MAIN);
 
     /** Name of the random stream that is a test's own. */
     public static final String RANDOM_STREAM = "test";
@@ -30,7 +35,12 @@ public final class Injected {
             Sql.class,
             Chaos.class,
             Load.class,
-            History.class);
+            History.class,
+            Database.class);
+
+    /** The types that make a test one of an application, with threads that take turns. */
+    private static final List<Class<?>> OF_APPLICATIONS =
+            List.of(Database.class, DataSource.class, ExecutorService.class);
 
     private Injected() {}
 
@@ -43,7 +53,20 @@ public final class Injected {
 
     /** Whether a parameter may have that type. */
     public static boolean isKnown(Class<?> type) {
-        return type == Simulation.class || type == SimRandom.class || TYPES.contains(type);
+        return type == Simulation.class
+                || type == SimRandom.class
+                || TYPES.contains(type)
+                || isOfApplication(type);
+    }
+
+    /** Whether a test with such a parameter runs an application's code in virtual time. */
+    public static boolean isOfApplication(Class<?> type) {
+        return OF_APPLICATIONS.contains(type);
+    }
+
+    /** Whether such a parameter shows what the scenario's clients do. */
+    public static boolean isOfLoad(Class<?> type) {
+        return type == Load.class || type == History.class;
     }
 
     /** Whether a test with such a parameter has actors of its own, and no cluster. */
@@ -53,7 +76,7 @@ public final class Injected {
 
     /** Whether such a parameter is of no use without a cluster. */
     public static boolean isOfClusters(Class<?> type) {
-        return type != SimClock.class && TYPES.contains(type);
+        return type != SimClock.class && TYPES.contains(type) || isOfApplication(type);
     }
 
     /**
@@ -63,6 +86,15 @@ public final class Injected {
     public static Object of(Class<?> type) {
         if (TYPES.contains(type)) {
             return Confined.of(type, ALL.get(TYPES.indexOf(type)));
+        }
+        Application application = Application.current();
+        if (type == DataSource.class) {
+            return application == null
+                    ? new JdbcAddress("", "system").dataSource()
+                    : RunDatabase.MAIN.dataSource();
+        }
+        if (type == ExecutorService.class) {
+            return application == null ? Application.newExecutor() : application.threads();
         }
         Simulation simulation = RunningTest.simulationOrNull();
         if (type == Simulation.class) {
@@ -76,6 +108,6 @@ public final class Injected {
     /** {@code SimClock, Cluster, …}: for messages. */
     public static String types() {
         return TYPES.stream().map(Class::getSimpleName).collect(Collectors.joining(", "))
-                + ", SimRandom and Simulation";
+                + ", DataSource, ExecutorService, SimRandom and Simulation";
     }
 }

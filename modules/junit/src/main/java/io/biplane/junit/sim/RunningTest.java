@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.Part;
@@ -43,6 +44,7 @@ public final class RunningTest {
 
     private final RunClock.OpenTimes openTimes = new RunClock.OpenTimes();
 
+    private boolean isApplication;
     private Optional<StepReader> reader = Optional.empty();
     /** What the simulation threw; the test may have caught it. */
     private Optional<RuntimeException> crash = Optional.empty();
@@ -118,10 +120,24 @@ public final class RunningTest {
                 Stream.concat(failure.stream(), here.complaints.stream()).toList());
     }
 
+    /** The same test with application threads and JDBC connections, for {@link #lead}. */
+    public static Supplier<Optional<Throwable>> asApplication(Supplier<Optional<Throwable>> test) {
+        return () -> {
+            here().isApplication = true;
+            return Application.run(here(), test);
+        };
+    }
+
+    /** Null on a thread that is neither a run's own nor one of its application's. */
+    private static RunningTest hereOrNull() {
+        Application application = Application.current();
+        return application == null ? HERE.get() : application.test();
+    }
+
     /** An error to throw, which fails this thread's test whoever catches it, as Akka may. */
     static AssertionError broken(String claim) {
         AssertionError broken = new AssertionError(claim);
-        Optional.ofNullable(HERE.get())
+        Optional.ofNullable(hereOrNull())
                 .ifPresentOrElse(
                         test -> test.complaints.add(broken),
                         () -> broken.addSuppressed(SeedThread.noRunHere()));
@@ -133,7 +149,7 @@ public final class RunningTest {
      * it, as one does who expects that a statement gets no answer.
      */
     static TestMistake mistake(TestMistake mistake) {
-        Optional.ofNullable(HERE.get()).ifPresent(test -> test.complaints.add(mistake));
+        Optional.ofNullable(hereOrNull()).ifPresent(test -> test.complaints.add(mistake));
         return mistake;
     }
 
@@ -150,7 +166,7 @@ public final class RunningTest {
      * @throws IllegalStateException when it leads none
      */
     static RunningTest here() {
-        RunningTest test = HERE.get();
+        RunningTest test = hereOrNull();
         if (test == null) {
             throw SeedThread.noRunHere();
         }
@@ -169,7 +185,7 @@ public final class RunningTest {
 
     /** Null where no test runs on this thread. */
     static Simulation simulationOrNull() {
-        RunningTest test = HERE.get();
+        RunningTest test = hereOrNull();
         return test == null ? null : test.simulation;
     }
 
@@ -185,22 +201,36 @@ public final class RunningTest {
         return reader.get();
     }
 
-    /** Lets time pass. */
+    /** Lets time pass; the other threads of an application run meanwhile. */
     void runUntil(long atNanos) {
+        if (Application.current() == null) {
+            passTime(atNanos);
+        } else {
+            Waits.uninterruptibly("time to pass", () -> false, atNanos - nowNanos());
+        }
+    }
+
+    /** Runs the simulation, and nothing else, up to an instant. */
+    void passTime(long atNanos) {
+        long end = trace.untilNanos();
+        simulate(() -> run.ifPresentOrElse(
+                driven -> driven.runUntil(Math.min(atNanos, end)),
+                () -> simulation.runUntil(atNanos)));
+        if (atNanos > end) {
+            throw trace.cutShort();
+        }
+    }
+
+    /** Keeps what the simulation throws, so that it fails the run even if the test catches it. */
+    void simulate(Runnable events) {
         crash.ifPresent(thrown -> {
             throw thrown;
         });
-        long end = trace.untilNanos();
         try {
-            run.ifPresentOrElse(
-                    driven -> driven.runUntil(Math.min(atNanos, end)),
-                    () -> simulation.runUntil(atNanos));
+            events.run();
         } catch (RuntimeException thrown) {
             crash = Optional.of(thrown);
             throw thrown;
-        }
-        if (atNanos > end) {
-            throw trace.cutShort();
         }
     }
 
@@ -316,12 +346,23 @@ public final class RunningTest {
         T read() throws InvalidScenario;
     }
 
-    /** The virtual cluster that is meant when none is named: that of the first load's clients. */
+    /**
+     * The virtual cluster that is meant when none is named: that of the first load's clients, or
+     * else an application's first.
+     */
     String mainVirtualCluster() {
         return Optional.of(run().scenario().loads())
                 .filter(loads -> !loads.isEmpty())
                 .map(loads -> run().loads().load(loads.get(0).name()).virtualCluster())
+                .or(this::firstOfApplication)
                 .orElseGet(this::system);
+    }
+
+    private Optional<String> firstOfApplication() {
+        return run().scenario().clusters().get(0).virtualClusters().stream()
+                .filter(any -> isApplication)
+                .findFirst()
+                .map(first -> run().clusters().all().get(0).fullName(first.name()));
     }
 
     /** The system virtual cluster of the first cluster. */

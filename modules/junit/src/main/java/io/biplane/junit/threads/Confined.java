@@ -1,5 +1,7 @@
 package io.biplane.junit.threads;
 
+import io.biplane.jdbc.thread.Turns;
+
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -25,10 +27,12 @@ public final class Confined implements InvocationHandler {
      * @param type an interface; what its methods return of its own package is confined too
      */
     public static Object of(Class<?> type, Object target) {
-        return SeedThread.current()
-                .map(run -> Proxy.newProxyInstance(
-                        type.getClassLoader(), new Class<?>[] {type}, new Confined(target, run)))
-                .orElse(target);
+        return SeedThread.current().map(run -> of(type, target, run)).orElse(target);
+    }
+
+    private static Object of(Class<?> type, Object target, SeedThread run) {
+        return Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, new Confined(target, run));
     }
 
     @Override
@@ -40,14 +44,14 @@ public final class Confined implements InvocationHandler {
                     && target.equals(other.target);
         }
         Class<?> owner = method.getDeclaringClass();
-        if (owner != Object.class && SeedThread.current().isEmpty()) {
+        if (owner != Object.class && SeedThread.current().isEmpty() && Turns.current() == null) {
             throw run.calledFromHere();
         }
         try {
             Object result = method.invoke(target, arguments);
             Class<?> type = method.getReturnType();
             return type.isInterface() && type.getPackageName().equals(owner.getPackageName())
-                    ? of(type, result)
+                    ? of(type, result, SeedThread.current().orElse(run))
                     : result;
         } catch (InvocationTargetException thrown) {
             throw thrown.getCause();

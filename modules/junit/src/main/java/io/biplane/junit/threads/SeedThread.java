@@ -1,5 +1,7 @@
 package io.biplane.junit.threads;
 
+import io.biplane.jdbc.thread.Watchdog;
+
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 import java.util.Arrays;
@@ -25,7 +27,7 @@ public final class SeedThread {
      */
     private static final int WAITS = 20;
 
-    private static final long WAIT_MILLIS = 100;
+    private static final long WAIT_MILLIS = Watchdog.PERIOD_MILLIS;
 
     /** A run that has no other thread, and waits for one future so often, waits for ever. */
     private static final int JOIN_WAITS = 50;
@@ -42,6 +44,9 @@ public final class SeedThread {
     private final List<Thread> inherited;
     /** What the first other thread that called was told. */
     private final AtomicReference<IllegalStateException> foreignCall = new AtomicReference<>();
+
+    /** While application threads take turns: returns why they are stuck, if they are. */
+    private volatile Optional<Supplier<Optional<String>>> watchdog = Optional.empty();
 
     /** A run's thread, and all that were started by a thread of the group. */
     private static final class Group extends ThreadGroup {
@@ -90,6 +95,21 @@ public final class SeedThread {
         }
     }
 
+    /**
+     * Does a part of this thread's run under a watchdog.
+     *
+     * @param watchdog called periodically on another thread; a message fails the test
+     */
+    public static <T> T watched(Supplier<Optional<String>> watchdog, Supplier<T> part) {
+        SeedThread own = current().orElseThrow();
+        own.watchdog = Optional.of(watchdog);
+        try {
+            return part.get();
+        } finally {
+            own.watchdog = Optional.empty();
+        }
+    }
+
     private <T> T await(FutureTask<T> task, String what)
             throws InterruptedException, ExecutionException {
         Object blocker = null;
@@ -97,10 +117,14 @@ public final class SeedThread {
             try {
                 return task.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException running) {
+                watchdog.flatMap(Supplier::get).ifPresent(stuck -> {
+                    throw new ExtensionConfigurationException(what + ": " + stuck);
+                });
                 Object now = thread.getState() == Thread.State.WAITING
                         ? LockSupport.getBlocker(thread)
                         : null;
                 boolean isJoining = now != null
+                        && watchdog.isEmpty()
                         && now.getClass().getEnclosingClass() == CompletableFuture.class;
                 waits = isJoining && now == blocker && isAlone() ? waits + 1 : 0;
                 blocker = now;

@@ -63,6 +63,7 @@ public final class Loads {
     /** Quoted texts and names are found too, to be passed over. */
     private static final Pattern PLACEHOLDER = Pattern.compile("'[^']*'|\"[^\"]*\"|\\$([0-9]+)");
 
+    private final List<String> otherClientHosts = new ArrayList<>();
     private final SimClusters clusters;
     private final Simulation simulation;
     private final LinkSpec link;
@@ -216,13 +217,19 @@ public final class Loads {
         return load;
     }
 
+    /** Counts a machine that runs no load among the clients of every cluster. */
+    public void addClientHost(String host) {
+        otherClientHosts.add(host);
+    }
+
     /** Hosts of the load balancers and clients of the clusters that have one of these machines. */
     public List<String> hostsOf(List<String> machines) {
         List<SimCluster> served = clusters.all().stream()
                 .filter(cluster -> machines.stream().anyMatch(cluster::has))
                 .toList();
         return Stream.concat(
-                        served.stream().map(Loads::balancerOf),
+                        Stream.concat(
+                                served.stream().map(Loads::balancerOf), otherClientHosts.stream()),
                         loads.keySet().stream()
                                 .filter(load -> served.contains(
                                         clusterOf(loads.get(load).config())))

@@ -25,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -84,6 +85,11 @@ public final class NodeLogs implements AutoCloseable {
     /** Tags the lines of these clusters' nodes with their virtual cluster; before they boot. */
     public void watch(List<SimCluster> clusters) {
         clusters.forEach(tags::watch);
+    }
+
+    /** Those of the calling thread's run; empty if it writes none. */
+    public static Optional<NodeLogs> ofThread() {
+        return Optional.ofNullable(OF_THREAD.get());
     }
 
     /** Takes what is logged on the calling thread too, to which the simulation has moved. */

@@ -1,0 +1,240 @@
+package io.biplane.jdbc.agent;
+
+import io.biplane.jdbc.hook.ExecutorHooks;
+import io.biplane.jdbc.hook.RandomHooks;
+import io.biplane.jdbc.hook.Replaces;
+import io.biplane.jdbc.hook.ThreadHooks;
+import io.biplane.jdbc.hook.TimeHooks;
+import io.biplane.jdbc.hook.WaitHooks;
+import io.biplane.jdbc.substitute.SeededRandom;
+import io.biplane.jdbc.substitute.SeededSecureRandom;
+import io.biplane.jdbc.substitute.SimCompletionService;
+import io.biplane.jdbc.substitute.SimFutureTask;
+import io.biplane.jdbc.substitute.SimLock;
+import io.biplane.jdbc.substitute.SimReadWriteLock;
+import io.biplane.jdbc.substitute.SimScheduledPool;
+import io.biplane.jdbc.substitute.SimSynchronousQueue;
+import io.biplane.jdbc.substitute.SimThreadPool;
+import io.biplane.jdbc.substitute.SimTimer;
+import io.biplane.jdbc.substitute.SimTimerTask;
+
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+
+import java.lang.reflect.Method;
+import java.time.Clock;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** The closed list of JDK classes and methods that the agent replaces. */
+public final class Replacements {
+    /** Each replaces its superclass. */
+    private static final List<Class<?>> SUBSTITUTES = List.of(
+            SimLock.class,
+            SimReadWriteLock.class,
+            SimSynchronousQueue.class,
+            SimThreadPool.class,
+            SimScheduledPool.class,
+            SimFutureTask.class,
+            SimCompletionService.class,
+            SimTimer.class,
+            SimTimerTask.class,
+            SeededRandom.class,
+            SeededSecureRandom.class);
+
+    private static final List<Class<?>> HOOK_CLASSES = List.of(
+            ThreadHooks.class,
+            WaitHooks.class,
+            ExecutorHooks.class,
+            TimeHooks.class,
+            RandomHooks.class);
+
+    /** Types and methods that need no rewriting, because what they return or run is replaced. */
+    private static final Set<String> INDIRECTLY_COVERED = Set.of(
+            "java/lang/Thread.<init>",
+            "java/util/concurrent/CompletionService",
+            "java/util/concurrent/Executors.callable",
+            "java/util/concurrent/Executors.defaultThreadFactory",
+            "java/util/concurrent/Executors.unconfigurableExecutorService",
+            "java/util/concurrent/Executors.unconfigurableScheduledExecutorService",
+            "java/util/concurrent/ThreadLocalRandom",
+            "java/util/concurrent/locks/Condition",
+            "java/util/concurrent/locks/Lock",
+            "java/util/concurrent/locks/ReentrantReadWriteLock$ReadLock",
+            "java/util/concurrent/locks/ReentrantReadWriteLock$WriteLock");
+
+    private static final String RANDOM = "java/util/Random";
+    private static final String THREAD_LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
+
+    /** The types that a {@code ThreadLocalRandom} can have at a call site. */
+    private static final Set<String> GENERATORS =
+            Set.of(THREAD_LOCAL_RANDOM, RANDOM, "java/util/random/RandomGenerator");
+
+    private static final Set<String> RANDOM_STREAMS = Set.of("ints", "longs", "doubles");
+
+    private static final Call MILLIS = Call.of(TimeHooks.class, "currentTimeMillis");
+    private static final Call CLOCK = Call.of(TimeHooks.class, "systemDefaultZone");
+    private static final Call ZONED_CLOCK = Call.of(TimeHooks.class, "system", ZoneId.class);
+    private static final Call GENERATOR = Call.of(RandomHooks.class, "generator", Object.class);
+    private static final Call IS_SIMULATED = Call.of(ExecutorHooks.class, "isSimulated");
+    private static final Call COMMON_POOL = Call.of(ExecutorHooks.class, "commonPool");
+
+    private static final Map<String, String> SUBSTITUTE_NAMES = new HashMap<>();
+
+    /** By the name of the method that they replace. */
+    private static final Map<String, List<Hook>> HOOKS = new HashMap<>();
+
+    /** @param descriptor of the method that is replaced */
+    private record Hook(Class<?> owner, boolean isStatic, String descriptor, Call replacement) {}
+
+    /** Code that takes the place of a call. */
+    sealed interface Replacement {}
+
+    /** Instructions that find the call's operands on the stack. */
+    record Inline(Consumer<MethodVisitor> code) implements Replacement {}
+
+    /** The body of a static method that has the call's operands as its parameters. */
+    record Bridged(Consumer<Bridge> body) implements Replacement {}
+
+    static {
+        SUBSTITUTES.forEach(type -> SUBSTITUTE_NAMES.put(
+                Type.getInternalName(type.getSuperclass()), Type.getInternalName(type)));
+        for (Class<?> hooks : HOOK_CLASSES) {
+            for (Method method : hooks.getDeclaredMethods()) {
+                Replaces replaces = method.getAnnotation(Replaces.class);
+                if (replaces != null) {
+                    HOOKS.computeIfAbsent(method.getName(), name -> new ArrayList<>())
+                            .add(hook(method, replaces));
+                }
+            }
+        }
+    }
+
+    private final Supertypes supertypes;
+
+    /** @param loader of the classes whose calls are looked up */
+    public Replacements(ClassLoader loader) {
+        this.supertypes = new Supertypes(loader);
+    }
+
+    private static Hook hook(Method method, Replaces replaces) {
+        Call call = Call.of(method);
+        if (replaces.staticOf() != void.class) {
+            return new Hook(replaces.staticOf(), true, call.descriptor(), call);
+        }
+        Type[] parameters = Type.getArgumentTypes(method);
+        String descriptor = Type.getMethodDescriptor(
+                Type.getReturnType(method), Arrays.copyOfRange(parameters, 1, parameters.length));
+        return new Hook(method.getParameterTypes()[0], false, descriptor, call);
+    }
+
+    /**
+     * Whether a call in rewritten code uses virtual time, application threads and the seed.
+     *
+     * @param owner the internal name of a class, such as {@code java/lang/Thread}
+     */
+    public boolean covers(String owner, String name, String descriptor) {
+        return SUBSTITUTE_NAMES.containsKey(owner) && !name.equals("getInstance")
+                || INDIRECTLY_COVERED.contains(owner)
+                || INDIRECTLY_COVERED.contains(owner + "." + name)
+                || of(new Call(Opcodes.INVOKESTATIC, owner, name, descriptor, false)) != null
+                || of(new Call(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false)) != null;
+    }
+
+    /** The class to construct or extend in the place of a class, which may be the same. */
+    static String substitute(String name) {
+        return SUBSTITUTE_NAMES.getOrDefault(name, name);
+    }
+
+    /** What replaces a call, or null if it stays. */
+    @Nullable
+    Replacement of(Call call) {
+        if (call.isConstructor()) {
+            return ofConstructor(call);
+        }
+        for (Hook hook : HOOKS.getOrDefault(call.name(), List.of())) {
+            if (hook.isStatic() == call.isStatic()
+                    && hook.descriptor().equals(call.descriptor())
+                    && supertypes.isA(call.owner(), hook.owner())) {
+                return new Inline(hook.replacement()::emit);
+            }
+        }
+        if (call.name().equals("now") && call.owner().startsWith("java/time/")) {
+            return ofNow(call);
+        }
+        if (!call.isStatic()
+                && GENERATORS.contains(call.owner())
+                && (call.name().startsWith("next") || RANDOM_STREAMS.contains(call.name()))) {
+            return new Bridged(bridge -> draw(call, bridge));
+        }
+        if (call.name().endsWith("Async")
+                && !call.descriptor().contains(Type.getDescriptor(Executor.class))
+                && call.owner().startsWith("java/")
+                && supertypes.isA(call.owner(), CompletionStage.class)) {
+            return new Bridged(bridge -> async(call, bridge));
+        }
+        return null;
+    }
+
+    private static @Nullable Replacement ofConstructor(Call call) {
+        if (SUBSTITUTE_NAMES.containsKey(call.owner())) {
+            return new Inline(call.on(substitute(call.owner()))::emit);
+        }
+        return call.owner().equals("java/util/Date") && call.descriptor().equals("()V")
+                ? sequence(MILLIS, call.withLast(long.class))
+                : null;
+    }
+
+    /** Each {@code now()} and {@code now(ZoneId)} has an overload that takes a clock. */
+    private static @Nullable Replacement ofNow(Call call) {
+        Call clocked = call.taking(Type.getMethodDescriptor(
+                Type.getReturnType(call.descriptor()), Type.getType(Clock.class)));
+        if (call.descriptor().startsWith("()")) {
+            return sequence(CLOCK, clocked);
+        }
+        return call.descriptor().startsWith("(Ljava/time/ZoneId;)")
+                ? sequence(ZONED_CLOCK, clocked)
+                : null;
+    }
+
+    private static Replacement sequence(Call first, Call second) {
+        return new Inline(code -> {
+            first.emit(code);
+            second.emit(code);
+        });
+    }
+
+    private static void draw(Call call, Bridge bridge) {
+        Call general = call.owner().equals(THREAD_LOCAL_RANDOM) ? call.on(RANDOM) : call;
+        bridge.load(0, 1);
+        GENERATOR.emit(bridge.code());
+        bridge.code().visitTypeInsn(Opcodes.CHECKCAST, general.owner());
+        bridge.loadFrom(1);
+        general.emit(bridge.code());
+    }
+
+    private static void async(Call call, Bridge bridge) {
+        Label simulated = new Label();
+        IS_SIMULATED.emit(bridge.code());
+        bridge.code().visitJumpInsn(Opcodes.IFNE, simulated);
+        bridge.loadFrom(0);
+        call.emit(bridge.code());
+        bridge.code().visitInsn(Opcodes.ARETURN);
+        bridge.code().visitLabel(simulated);
+        bridge.code().visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+        bridge.loadFrom(0);
+        COMMON_POOL.emit(bridge.code());
+        call.withLast(Executor.class).emit(bridge.code());
+    }
+}

@@ -1,0 +1,173 @@
+package io.biplane.jdbc.hook;
+
+import io.biplane.jdbc.substitute.SimScheduledPool;
+import io.biplane.jdbc.substitute.SimThreadPool;
+import io.biplane.jdbc.thread.Turns;
+import io.biplane.jdbc.thread.Waits;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The factories of {@link Executors}, and futures. */
+public final class ExecutorHooks {
+    private static final String FUTURE = "a future";
+
+    private ExecutorHooks() {}
+
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newFixedThreadPool(int threads) {
+        return newFixedThreadPool(threads, Executors.defaultThreadFactory());
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newFixedThreadPool(int threads, ThreadFactory factory) {
+        return new SimThreadPool(
+                threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newSingleThreadExecutor() {
+        return newSingleThreadExecutor(Executors.defaultThreadFactory());
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
+        return Executors.unconfigurableExecutorService(newFixedThreadPool(1, factory));
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newCachedThreadPool() {
+        return newCachedThreadPool(Executors.defaultThreadFactory());
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
+        return SimThreadPool.cached(factory);
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ScheduledExecutorService newScheduledThreadPool(int threads) {
+        return new SimScheduledPool(threads);
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ScheduledExecutorService newScheduledThreadPool(
+            int threads, ThreadFactory factory) {
+        return new SimScheduledPool(threads, factory);
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ScheduledExecutorService newSingleThreadScheduledExecutor() {
+        return newSingleThreadScheduledExecutor(Executors.defaultThreadFactory());
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {
+        return Executors.unconfigurableScheduledExecutorService(new SimScheduledPool(1, factory));
+    }
+
+    @Replaces
+    public static <V> V get(Future<V> future) throws InterruptedException, ExecutionException {
+        if (future instanceof CompletableFuture) {
+            Waits.until(FUTURE, future::isDone);
+        }
+        return future.get();
+    }
+
+    @Replaces
+    public static <V> V get(Future<V> future, long timeout, TimeUnit unit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        if (future instanceof CompletableFuture
+                && !Waits.until(FUTURE, future::isDone, unit.toNanos(timeout))) {
+            throw new TimeoutException();
+        }
+        return future.get(timeout, unit);
+    }
+
+    @Replaces
+    public static <V> V join(CompletableFuture<V> future) {
+        Waits.uninterruptibly(FUTURE, future::isDone, Waits.FOREVER);
+        return future.join();
+    }
+
+    @Replaces
+    public static <V> CompletableFuture<V> orTimeout(
+            CompletableFuture<V> future, long timeout, TimeUnit unit) {
+        return onTimeout(
+                        future,
+                        unit.toNanos(timeout),
+                        () -> future.completeExceptionally(new TimeoutException()))
+                ? future
+                : future.orTimeout(timeout, unit);
+    }
+
+    @Replaces
+    public static <V> CompletableFuture<V> completeOnTimeout(
+            CompletableFuture<V> future, V value, long timeout, TimeUnit unit) {
+        return onTimeout(future, unit.toNanos(timeout), () -> future.complete(value))
+                ? future
+                : future.completeOnTimeout(value, timeout, unit);
+    }
+
+    @Replaces(staticOf = CompletableFuture.class)
+    public static Executor delayedExecutor(long delay, TimeUnit unit) {
+        Executor real = CompletableFuture.delayedExecutor(delay, unit);
+        return task -> {
+            if (!onTimeout(new CompletableFuture<>(), unit.toNanos(delay), task)) {
+                real.execute(task);
+            }
+        };
+    }
+
+    @Replaces(staticOf = CompletableFuture.class)
+    public static Executor delayedExecutor(long delay, TimeUnit unit, Executor executor) {
+        Executor real = CompletableFuture.delayedExecutor(delay, unit, executor);
+        return task -> {
+            if (!onTimeout(
+                    new CompletableFuture<>(), unit.toNanos(delay), () -> executor.execute(task))) {
+                real.execute(task);
+            }
+        };
+    }
+
+    /** Whether asynchronous stages need {@link #commonPool}. */
+    public static boolean isSimulated() {
+        return Turns.current() != null;
+    }
+
+    /** The executor of asynchronous stages that name none: a daemon thread for each task. */
+    public static Executor commonPool() {
+        return task -> {
+            Turns turns = Turns.current();
+            if (turns == null) {
+                ForkJoinPool.commonPool().execute(task);
+            } else {
+                turns.spawn("async", task);
+            }
+        };
+    }
+
+    /** Runs an action after a timeout unless the future is done first; false outside a run. */
+    private static boolean onTimeout(Future<?> future, long timeoutNanos, Runnable action) {
+        Turns turns = Turns.current();
+        if (turns != null) {
+            long deadline = Waits.deadline(timeoutNanos);
+            turns.spawn("delay", () -> {
+                if (!Waits.uninterruptibly("a delay", future::isDone, Waits.remaining(deadline))) {
+                    action.run();
+                }
+            });
+        }
+        return turns != null;
+    }
+}

@@ -1,0 +1,228 @@
+package io.biplane.jdbc.hook;
+
+import io.biplane.jdbc.substitute.QueueWaits;
+import io.biplane.jdbc.thread.AppThread;
+import io.biplane.jdbc.thread.Monitors;
+import io.biplane.jdbc.thread.Waits;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.DelayQueue;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Monitors, latches, semaphores and blocking queues. */
+public final class WaitHooks {
+    private static final String LATCH = "a latch";
+    private static final String PERMIT = "a permit of a semaphore";
+
+    private WaitHooks() {}
+
+    /** Called before each {@code synchronized} block or method. */
+    public static void beforeMonitor(@Nullable Object monitor) {
+        AppThread me = AppThread.current();
+        if (me != null && monitor != null) {
+            Monitors.enter(me, monitor);
+        }
+    }
+
+    @Replaces
+    public static void wait(Object monitor) throws InterruptedException {
+        wait(monitor, 0, 0);
+    }
+
+    @Replaces
+    public static void wait(Object monitor, long millis) throws InterruptedException {
+        wait(monitor, millis, 0);
+    }
+
+    @Replaces
+    public static void wait(Object monitor, long millis, int nanos) throws InterruptedException {
+        AppThread me = AppThread.current();
+        if (me == null || millis < 0 || !Thread.holdsLock(monitor)) {
+            monitor.wait(millis, nanos);
+        } else {
+            Monitors.await(me, monitor, ThreadHooks.timeout(millis, nanos));
+        }
+    }
+
+    @Replaces
+    public static void timedWait(TimeUnit unit, Object monitor, long timeout)
+            throws InterruptedException {
+        if (timeout > 0) {
+            wait(monitor, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % 1_000_000));
+        }
+    }
+
+    @Replaces
+    public static void notify(Object monitor) {
+        monitor.notify();
+        signal(monitor, false);
+    }
+
+    @Replaces
+    public static void notifyAll(Object monitor) {
+        monitor.notifyAll();
+        signal(monitor, true);
+    }
+
+    private static void signal(Object monitor, boolean isForAll) {
+        AppThread me = AppThread.current();
+        if (me != null) {
+            Monitors.signal(me, monitor, isForAll);
+        }
+    }
+
+    @Replaces
+    public static void await(CountDownLatch latch) throws InterruptedException {
+        Waits.until(LATCH, () -> latch.getCount() == 0);
+        latch.await();
+    }
+
+    @Replaces
+    public static boolean await(CountDownLatch latch, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return Waits.until(LATCH, () -> latch.getCount() == 0, unit.toNanos(timeout))
+                && latch.await(timeout, unit);
+    }
+
+    @Replaces
+    public static void acquire(Semaphore semaphore) throws InterruptedException {
+        awaitPermits(semaphore, 1, Waits.FOREVER);
+        semaphore.acquire();
+    }
+
+    @Replaces
+    public static void acquire(Semaphore semaphore, int permits) throws InterruptedException {
+        awaitPermits(semaphore, permits, Waits.FOREVER);
+        semaphore.acquire(permits);
+    }
+
+    @Replaces
+    public static void acquireUninterruptibly(Semaphore semaphore) {
+        Waits.uninterruptibly(PERMIT, () -> semaphore.availablePermits() >= 1, Waits.FOREVER);
+        semaphore.acquireUninterruptibly();
+    }
+
+    @Replaces
+    public static void acquireUninterruptibly(Semaphore semaphore, int permits) {
+        Waits.uninterruptibly(PERMIT, () -> semaphore.availablePermits() >= permits, Waits.FOREVER);
+        semaphore.acquireUninterruptibly(permits);
+    }
+
+    @Replaces
+    public static boolean tryAcquire(Semaphore semaphore, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return awaitPermits(semaphore, 1, unit.toNanos(timeout))
+                && semaphore.tryAcquire(timeout, unit);
+    }
+
+    @Replaces
+    public static boolean tryAcquire(Semaphore semaphore, int permits, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return awaitPermits(semaphore, permits, unit.toNanos(timeout))
+                && semaphore.tryAcquire(permits, timeout, unit);
+    }
+
+    private static boolean awaitPermits(Semaphore semaphore, int permits, long timeoutNanos)
+            throws InterruptedException {
+        return Waits.until(PERMIT, () -> semaphore.availablePermits() >= permits, timeoutNanos);
+    }
+
+    @Replaces
+    public static <E> E take(BlockingQueue<E> queue) throws InterruptedException {
+        QueueWaits.forElement(queue, Waits.FOREVER);
+        return queue.take();
+    }
+
+    @Replaces
+    public static <E> @Nullable E poll(BlockingQueue<E> queue, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return QueueWaits.forElement(queue, unit.toNanos(timeout))
+                ? queue.poll(timeout, unit)
+                : null;
+    }
+
+    @Replaces
+    public static <E> void put(BlockingQueue<E> queue, E item) throws InterruptedException {
+        QueueWaits.forRoom(queue, Waits.FOREVER);
+        queue.put(item);
+    }
+
+    @Replaces
+    public static <E> boolean offer(BlockingQueue<E> queue, E item, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return QueueWaits.forRoom(queue, unit.toNanos(timeout)) && queue.offer(item, timeout, unit);
+    }
+
+    @Replaces
+    public static <E> E takeFirst(BlockingDeque<E> queue) throws InterruptedException {
+        QueueWaits.forElement(queue, Waits.FOREVER);
+        return queue.takeFirst();
+    }
+
+    @Replaces
+    public static <E> @Nullable E pollFirst(BlockingDeque<E> queue, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return QueueWaits.forElement(queue, unit.toNanos(timeout))
+                ? queue.pollFirst(timeout, unit)
+                : null;
+    }
+
+    @Replaces
+    public static <E> void putFirst(BlockingDeque<E> queue, E item) throws InterruptedException {
+        QueueWaits.forRoom(queue, Waits.FOREVER);
+        queue.putFirst(item);
+    }
+
+    @Replaces
+    public static <E> boolean offerFirst(
+            BlockingDeque<E> queue, E item, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return QueueWaits.forRoom(queue, unit.toNanos(timeout))
+                && queue.offerFirst(item, timeout, unit);
+    }
+
+    @Replaces
+    public static <E> E takeLast(BlockingDeque<E> queue) throws InterruptedException {
+        QueueWaits.forElement(queue, Waits.FOREVER);
+        return queue.takeLast();
+    }
+
+    @Replaces
+    public static <E> @Nullable E pollLast(BlockingDeque<E> queue, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return QueueWaits.forElement(queue, unit.toNanos(timeout))
+                ? queue.pollLast(timeout, unit)
+                : null;
+    }
+
+    @Replaces
+    public static <E> void putLast(BlockingDeque<E> queue, E item) throws InterruptedException {
+        QueueWaits.forRoom(queue, Waits.FOREVER);
+        queue.putLast(item);
+    }
+
+    @Replaces
+    public static <E> boolean offerLast(BlockingDeque<E> queue, E item, long timeout, TimeUnit unit)
+            throws InterruptedException {
+        return QueueWaits.forRoom(queue, unit.toNanos(timeout))
+                && queue.offerLast(item, timeout, unit);
+    }
+
+    /** The class narrows the erased return type, so the hook for the interface does not match. */
+    @Replaces
+    public static <E extends Delayed> E take(DelayQueue<E> queue) throws InterruptedException {
+        return take((BlockingQueue<E>) queue);
+    }
+
+    @Replaces
+    public static <E extends Delayed> @Nullable E poll(
+            DelayQueue<E> queue, long timeout, TimeUnit unit) throws InterruptedException {
+        return poll((BlockingQueue<E>) queue, timeout, unit);
+    }
+}

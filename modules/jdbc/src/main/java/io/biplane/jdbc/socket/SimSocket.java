@@ -1,0 +1,260 @@
+package io.biplane.jdbc.socket;
+
+import io.biplane.jdbc.thread.Waits;
+import io.biplane.sql.types.Bytes;
+import io.biplane.sqlserver.port.PortProtocol;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketImpl;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/** A connected socket whose reads and writes block in virtual time. */
+final class SimSocket extends Socket {
+    /** Reads are reported in steps of this size, as a delayed TCP window update is. */
+    private static final int WINDOW_UPDATE_BYTES = PortProtocol.WINDOW_BYTES / 8;
+
+    /** The type of the message with which a client ends its session. */
+    private static final byte TERMINATE = 'X';
+
+    private final Sockets sockets;
+    private final long number;
+    private final Queue<ByteBuffer> received = new ArrayDeque<>();
+    private final InputStream input = new Input();
+    private final OutputStream output = new Output();
+
+    /** Bytes that were written, and that the server has not taken. */
+    private int inFlight;
+
+    /** Bytes that were read, and of which the server does not know. */
+    private int unreported;
+
+    private int timeoutMillis;
+    private boolean isClosedByPeer;
+    private boolean isReset;
+    private volatile boolean isClosed;
+
+    SimSocket(Sockets sockets, long number) throws SocketException {
+        super((SocketImpl) null);
+        this.sockets = sockets;
+        this.number = number;
+    }
+
+    /**
+     * Takes the cluster's output, inside the simulation.
+     *
+     * @return whether a blocked read or write may continue
+     */
+    boolean receive(BorderOutput event) {
+        if (event instanceof BorderOutput.Taken taken) {
+            boolean wasFull = room() == 0;
+            inFlight -= taken.count();
+            return wasFull;
+        }
+        if (event instanceof BorderOutput.Sent sent) {
+            received.add(ByteBuffer.wrap(sent.bytes().array()));
+        } else if (event instanceof BorderOutput.Closed closed) {
+            isClosedByPeer = true;
+            isReset = closed.isReset();
+        }
+        return true;
+    }
+
+    void hangUp() {
+        isClosed = true;
+        sockets.send(new BorderInput.HungUp(number));
+    }
+
+    private int room() {
+        return PortProtocol.WINDOW_BYTES - inFlight;
+    }
+
+    private boolean isOver() {
+        return isClosed || isClosedByPeer;
+    }
+
+    private int read(byte[] target, int offset, int length) throws IOException {
+        sockets.checkCaller(true);
+        long timeout =
+                timeoutMillis == 0 ? Waits.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        if (!Waits.forNetwork(
+                "a reply on connection " + number,
+                () -> !received.isEmpty() || isOver(),
+                timeout)) {
+            throw new SocketTimeoutException("Read timed out");
+        }
+        ByteBuffer first = received.peek();
+        if (isClosed || first == null && isReset) {
+            throw new SocketException(isClosed ? "Socket closed" : "Connection reset");
+        }
+        if (first == null) {
+            return -1;
+        }
+        int count = Math.min(length, first.remaining());
+        first.get(target, offset, count);
+        if (!first.hasRemaining()) {
+            received.remove();
+        }
+        unreported += count;
+        if (unreported >= WINDOW_UPDATE_BYTES) {
+            sockets.send(new BorderInput.Read(number, unreported));
+            unreported = 0;
+        }
+        sockets.answered();
+        return count;
+    }
+
+    private void write(byte[] source, int offset, int length) throws IOException {
+        sockets.checkCaller(length > 0 && source[offset] != TERMINATE);
+        int end = offset + length;
+        for (int next = offset; next < end; ) {
+            Waits.forNetwork(
+                    "room to write on connection " + number,
+                    () -> room() > 0 || isOver(),
+                    Waits.FOREVER);
+            if (isClosed || isReset) {
+                throw new SocketException(isClosed ? "Socket closed" : "Broken pipe");
+            }
+            if (isClosedByPeer) {
+                // As in TCP, the write succeeds, and the reader finds the server's last words.
+                return;
+            }
+            int count = Math.min(end - next, room());
+            sockets.send(new BorderInput.Received(
+                    number, Bytes.wrap(Arrays.copyOfRange(source, next, next + count))));
+            inFlight += count;
+            next += count;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!isClosed && sockets.isOwnThread()) {
+            hangUp();
+        }
+    }
+
+    @Override
+    public InputStream getInputStream() {
+        return input;
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+        return output;
+    }
+
+    @Override
+    public boolean isConnected() {
+        return true;
+    }
+
+    /** Stays false after the run, so that a later use reaches the message that explains it. */
+    @Override
+    public boolean isClosed() {
+        return isClosed && sockets.isOwnThread();
+    }
+
+    @Override
+    public void setSoTimeout(int millis) {
+        timeoutMillis = millis;
+    }
+
+    @Override
+    public int getSoTimeout() {
+        return timeoutMillis;
+    }
+
+    @Override
+    public int getSendBufferSize() {
+        return PortProtocol.WINDOW_BYTES;
+    }
+
+    @Override
+    public int getReceiveBufferSize() {
+        return PortProtocol.WINDOW_BYTES;
+    }
+
+    @Override
+    public boolean getTcpNoDelay() {
+        return true;
+    }
+
+    @Override
+    public boolean getKeepAlive() {
+        return false;
+    }
+
+    // These options have no effect in the simulation.
+
+    @Override
+    public void setSendBufferSize(int size) {}
+
+    @Override
+    public void setReceiveBufferSize(int size) {}
+
+    @Override
+    public void setTcpNoDelay(boolean on) {}
+
+    @Override
+    public void setKeepAlive(boolean on) {}
+
+    @Override
+    public String toString() {
+        return "simulated connection " + number;
+    }
+
+    private final class Input extends InputStream {
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            Objects.checkFromIndexSize(offset, length, target.length);
+            return length == 0 ? 0 : SimSocket.this.read(target, offset, length);
+        }
+
+        @Override
+        public int available() throws IOException {
+            sockets.checkCaller(true);
+            return received.stream().mapToInt(ByteBuffer::remaining).sum();
+        }
+
+        @Override
+        public void close() {
+            SimSocket.this.close();
+        }
+    }
+
+    private final class Output extends OutputStream {
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] source, int offset, int length) throws IOException {
+            Objects.checkFromIndexSize(offset, length, source.length);
+            SimSocket.this.write(source, offset, length);
+        }
+
+        @Override
+        public void close() {
+            SimSocket.this.close();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.biplane.jdbc.socket;
+
+import io.biplane.jdbc.thread.Turns;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.sqlserver.port.ConnectionSecrets;
+import io.biplane.testbed.border.Border;
+import io.biplane.testbed.border.BorderInput;
+import io.biplane.testbed.border.BorderOutput;
+
+import java.net.SocketException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The connections of one run's application. */
+public final class Sockets {
+    private static final String FOREIGN_THREAD = "' is not an application thread of a running"
+            + " @BiplaneTest, so it cannot use the simulated database. Connect in the test or in"
+            + " @BeforeEach. If a library started the thread, add its package to the agent, as in"
+            + " -javaagent:biplane-jdbc.jar=com.acme";
+
+    private static final String STALE = "this connection belongs to a test or seed that has ended."
+            + " Open connections and pools in the test or in @BeforeEach, and do not keep them in"
+            + " static fields";
+
+    private final Turns turns;
+    private final Simulation simulation;
+    private final Listener listener;
+    private final Map<Long, SimSocket> open = new TreeMap<>();
+    private long opened;
+
+    /** Receives what a test's verdict depends on. */
+    public interface Listener {
+        /** The application has read bytes from a node. */
+        void answered();
+
+        /** The test has misused a connection. Called on any thread. */
+        void misused(String message);
+    }
+
+    private Sockets(Turns turns, Simulation simulation, Listener listener) {
+        this.turns = turns;
+        this.simulation = simulation;
+        this.listener = listener;
+    }
+
+    /** Lets the threads of a run connect through a border, whose output this takes over. */
+    public static Sockets install(
+            Turns turns, Simulation simulation, Border border, Listener listener) {
+        Sockets sockets = turns.local(
+                Sockets.class, Sockets.class, () -> new Sockets(turns, simulation, listener));
+        // The seed reproduces the input, so it need not be kept.
+        simulation.inbox().recordTo(input -> {});
+        border.onOutput(sockets::deliver);
+        return sockets;
+    }
+
+    /** Those of the calling thread's run. */
+    static Sockets current() throws SocketException {
+        Turns turns = Turns.current();
+        if (turns == null) {
+            throw new SocketException(foreignThread());
+        }
+        return turns.local(Sockets.class, Sockets.class, () -> {
+            throw new IllegalStateException("the run has no cluster");
+        });
+    }
+
+    /** Closes the connections that the application has left open, as its process's end would. */
+    public void closeAll() {
+        List.copyOf(open.values()).forEach(SimSocket::hangUp);
+    }
+
+    SimSocket open(String port) throws SocketException {
+        checkCaller(true);
+        SimSocket socket = new SimSocket(this, ++opened);
+        open.put(opened, socket);
+        ConnectionSecrets secrets = new ConnectionSecrets(
+                (int) simulation.random("application.secrets").nextLong(),
+                ConnectionSecrets.NONE.nonce(),
+                ConnectionSecrets.NONE.mockSaltKey());
+        send(new BorderInput.Connected(opened, port, false, secrets));
+        return socket;
+    }
+
+    /** Sends to the cluster when time next passes. */
+    void send(BorderInput input) {
+        if (input instanceof BorderInput.HungUp) {
+            open.remove(input.connection());
+        }
+        simulation.inbox().submit(Border.CHANNEL, input);
+        simulation.inbox().drain();
+    }
+
+    void answered() {
+        listener.answered();
+    }
+
+    boolean isOwnThread() {
+        return Turns.current() == turns && !turns.isEnding();
+    }
+
+    /**
+     * Throws unless the caller is a thread of this run.
+     *
+     * @param failsTest whether a foreign thread fails the test; pgjdbc's cleaner writes to a leaked
+     *     connection whenever that is collected
+     */
+    void checkCaller(boolean failsTest) throws SocketException {
+        if (isOwnThread()) {
+            return;
+        }
+        Turns callers = Turns.current();
+        if (callers == turns) {
+            // An exception would only feed a retry loop.
+            throw turns.unwind();
+        }
+        if (callers != null) {
+            current().listener.misused(STALE);
+        } else if (failsTest) {
+            listener.misused(foreignThread());
+        }
+        throw new SocketException(callers == null && !turns.isEnding() ? foreignThread() : STALE);
+    }
+
+    private static String foreignThread() {
+        return "thread '" + Thread.currentThread().getName() + FOREIGN_THREAD;
+    }
+
+    private void deliver(BorderOutput output) {
+        SimSocket socket = open.get(output.connection());
+        if (socket != null && socket.receive(output)) {
+            turns.signal();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.biplane.jdbc.substitute;
+
+import io.biplane.jdbc.thread.Waits;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The result of a task, which waits in virtual time even if its caller is not rewritten. */
+public class SimFutureTask<V> extends FutureTask<V> {
+    public SimFutureTask(Callable<V> task) {
+        super(task);
+    }
+
+    public SimFutureTask(Runnable task, V result) {
+        super(task, result);
+    }
+
+    @Override
+    public V get() throws InterruptedException, ExecutionException {
+        Waits.until("a future", this::isDone);
+        return super.get();
+    }
+
+    @Override
+    public V get(long timeout, TimeUnit unit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        if (!Waits.until("a future", this::isDone, unit.toNanos(timeout))) {
+            throw new TimeoutException();
+        }
+        return super.get(timeout, unit);
+    }
+}

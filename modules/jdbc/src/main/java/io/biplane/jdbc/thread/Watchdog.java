@@ -1,0 +1,70 @@
+package io.biplane.jdbc.thread;
+
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+
+/**
+ * Detects, from outside a run, a thread that keeps its turn for ever. It counts checks and CPU time
+ * rather than real time, so that a busy or suspended machine does not trigger it.
+ */
+public final class Watchdog {
+    /** The time between two calls of {@link #check}. */
+    public static final long PERIOD_MILLIS = 100;
+
+    /** Our choice: longer than a thread waits for a class that another seed is loading. */
+    private static final int IDLE_CHECKS_MAX = 100;
+
+    /** Our choice: far more than a framework needs to start. */
+    private static final long CPU_NANOS_MAX = 120_000_000_000L;
+
+    private final Turns turns;
+    private long progress = -1;
+    private int idleChecks;
+    private long firstCpuNanos;
+    private long lastCpuNanos;
+
+    public Watchdog(Turns turns) {
+        this.turns = turns;
+    }
+
+    /**
+     * Checks the run, and abandons it if it is stuck.
+     *
+     * @return the cause, the fix and the stacks if it is stuck
+     */
+    @SuppressWarnings("deprecation") // threadId() needs Java 19.
+    public Optional<String> check() {
+        Thread holder = turns.holder().thread();
+        long cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(holder.getId());
+        if (progress != turns.progress()) {
+            progress = turns.progress();
+            idleChecks = 0;
+            firstCpuNanos = cpuNanos;
+        } else if (holder.getState() != Thread.State.RUNNABLE || cpuNanos == lastCpuNanos) {
+            idleChecks++;
+        } else {
+            idleChecks = Math.max(0, idleChecks - 1);
+        }
+        lastCpuNanos = cpuNanos;
+        boolean isBlocked = idleChecks >= IDLE_CHECKS_MAX;
+        if (!isBlocked && cpuNanos - firstCpuNanos < CPU_NANOS_MAX || isDebugged()) {
+            return Optional.empty();
+        }
+        String why = isBlocked
+                ? "is blocked on something that is not simulated. If its stack shows a library, add"
+                        + " that package to the agent, as in -javaagent:biplane-jdbc.jar=com.acme;"
+                        + " otherwise use a lock, latch, queue or future to wait"
+                : "never waits, so no other thread runs and no time passes. Add Thread.sleep or"
+                        + " Thread.onSpinWait to its loop";
+        String message =
+                "thread '" + holder.getName() + "' " + why + "\n" + Stacks.of(turns.threads());
+        turns.abandon();
+        return Optional.of(message);
+    }
+
+    /** A thread at a breakpoint looks blocked. */
+    private static boolean isDebugged() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(argument -> argument.contains("jdwp"));
+    }
+}
