@@ -3,7 +3,7 @@ import uPlot from './vendor/uplot.js';
 import { html, useLayoutEffect, useRef, useState } from './lib.js';
 import { refetch, send, store } from './store.js';
 import { Card } from './parts.js';
-import { millis, number } from './format.js';
+import { millis, number, short } from './format.js';
 
 /** Also in console.css, for the fault lanes. */
 const AXIS_WIDTH = 56;
@@ -134,8 +134,11 @@ export const LagChart = ({ charts, streams }) => html`<${Chart} id="lag" title="
 export function Traffic({ charts, loadIn, streams = [] }) {
   // The first series is system's, which rarely has traffic, so the solid line goes to the second.
   const all = charts.series.length;
+  const seconds = series => series.p99.filter(value => value !== null).length;
+  const most = Math.max(1, ...charts.series.map(seconds));
+  // An administrator's odd statement gets no line beside a load.
   const busy = charts.series.map((series, index) => ({ ...series, index: (index + all - 1) % all }))
-    .filter(series => series.p99.some(value => value !== null));
+    .filter(series => seconds(series) >= (short(series.name) === 'system' && most > 10 ? 4 : 1));
   const lines = field => busy.map(series => ({ name: series.name, index: series.index, values: series[field] }));
   const isIdle = busy.every(series => series.p99.slice(-15).every(value => value === null));
   const start = store.state.operator && loadIn

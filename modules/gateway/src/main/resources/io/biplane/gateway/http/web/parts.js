@@ -50,7 +50,7 @@ export const Target = ({ onClick, class: kind = 'name', children, ...attributes 
 export const NodeTiles = ({ nodes }) => html`<div class="tiles">${nodes.map(node => html`
   <${Target} key=${node.name} class="tile ${toneOf(node.state)}" data-node=${node.name} onClick=${() => offerNode(node)}>
     <b>${short(node.name)}</b><${Badge} state=${node.state} />
-    <small>${count(node.leases, 'lease')} · v${node.version}</small>
+    <small>v${node.version}${node.state !== 'down' && ` · ${count(node.leases, 'lease')}`}</small>
   <//>`)}</div>`;
 
 /** What works in a plane right now. */

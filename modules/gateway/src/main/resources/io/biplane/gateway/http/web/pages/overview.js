@@ -56,9 +56,9 @@ export function Overview({ data: { clusters, charts, streams } }) {
   return html`<div class="overview">
     <div class="stack">
       <${Cluster} cluster=${first} />
+      <${ActiveFaults} faults=${charts.faults} />
       ${second && html`<${Streams} streams=${streams} /><${Cluster} cluster=${second} />`}
       <${ProbeNote} planes=${planes} />
-      <${ActiveFaults} faults=${charts.faults} />
     </div>
     <div class="stack">
       <${Traffic} charts=${charts} streams=${streams} loadIn=${(served.find(info => !info.system) ?? served[0])?.name} />

@@ -1,0 +1,120 @@
+package io.biplane.gateway.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.gateway.console.Console;
+import io.biplane.gateway.console.ConsoleOutput;
+import io.biplane.gateway.console.Tempo;
+import io.biplane.runner.LiveRun;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.StepReader;
+import io.biplane.scenario.model.Scenario;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The probes agree with the statements that they stand for, and the charts with the clients. */
+class SessionWatchTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final Map<Long, ConsoleOutput> answers = new TreeMap<>();
+    private LiveRun run;
+    private SessionWatch watch;
+    private long lines;
+
+    private void start(int nodes) throws Exception {
+        String text = """
+                scenario: watched
+                clusters:
+                  demo:
+                    nodes: %d
+                    storage: heap
+                    virtual_clusters: { app: { ranges: 1 } }
+                """.formatted(nodes);
+        Scenario scenario = ScenarioFile.parse("s", text, Overrides.NONE).scenarios(1).get(0);
+        run = new LiveRun(scenario, RunObserver.NONE);
+        watch = new SessionWatch(run);
+        new Console(watch, new StepReader("\\fault", text, scenario), Tempo.NONE, "app")
+                .onOutput(output -> answers.put(output.line(), output));
+        run.setUp();
+        run.start();
+    }
+
+    @AfterEach
+    void stop() {
+        run.close();
+    }
+
+    /** The answer within five seconds; empty without one. */
+    private String type(String line) {
+        run.simulation().inbox().submit(Console.CHANNEL, line);
+        run.simulation().inbox().drain();
+        lines++;
+        for (int i = 0; i < 50 && !answers.containsKey(lines); i++) {
+            run.simulation().runFor(SECOND / 10);
+        }
+        return answers.containsKey(lines) ? answers.get(lines).text() : "";
+    }
+
+    private List<Ability> working(String virtualCluster) {
+        return Arrays.stream(Ability.values())
+                .filter(ability -> watch.probes()
+                        .state(virtualCluster, ability)
+                        .filter(Probes.State::works)
+                        .isPresent())
+                .toList();
+    }
+
+    @Test
+    void when_theSystemLosesItsQuorum_then_probesAndStatementsFailThereOnly() throws Exception {
+        start(9);
+        assertThat(type("\\load start")).contains("8 clients");
+        assertThat(type("\\load start")).contains("already runs");
+        run.simulation().runFor(2 * SECOND);
+        assertThat(working("system")).containsExactly(Ability.values());
+
+        type("\\fault kill system_quorum");
+        run.simulation().runFor(8 * SECOND);
+
+        assertThat(working("system")).isEmpty();
+        assertThat(type("\\vc in system CREATE VIRTUAL CLUSTER shop")).isEmpty();
+        assertThat(working("app")).hasSize(5);
+        assertThat(type("CREATE TABLE t (k INT PRIMARY KEY)")).contains("CREATE TABLE");
+        assertThat(type("SET CLUSTER SETTING sql.defaults.distsql = 'off'")).contains("SET CLUSTER");
+        long now = watch.nowNanos() / SECOND;
+        assertThat(watch.traffic().points("app", now - 4, now))
+                .hasSize(4)
+                .allMatch(point -> point.ok() >= 99 && point.ok() <= 103 && point.errors() == 0);
+    }
+
+    /** The probes' tombstones are in the history of the first table. */
+    @Test
+    @Tag("slow")
+    void when_probesRun_then_noRowAppears_and_aBackupWithHistoryRestores() throws Exception {
+        start(3);
+        type("CREATE TABLE first (k INT PRIMARY KEY)");
+        type("INSERT INTO first VALUES (7)");
+        type("\\load start");
+        run.simulation().runFor(3 * SECOND);
+        assertThat(type("\\load stop")).contains("stopped");
+        assertThat(working("app")).hasSize(5);
+
+        assertThat(type("BACKUP DATABASE defaultdb INTO 's3://b/p?AUTH=implicit' WITH revision_history"))
+                .contains("succeeded");
+        assertThat(type("RESTORE DATABASE defaultdb FROM LATEST IN 's3://b/p?AUTH=implicit' WITH new_db_name = 'copy'"))
+                .contains("succeeded");
+        for (String table : List.of("first", "copy.first")) {
+            assertThat(type("SELECT k FROM " + table)).contains("7", "(1 row)");
+        }
+        assertThat(type("\\vc ls")).contains("(2 rows)");
+    }
+}
