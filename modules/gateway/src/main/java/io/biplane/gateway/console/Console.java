@@ -25,8 +25,8 @@ public final class Console {
     /** Is submitted in place of a command whose password could not be replaced by its verifier. */
     public static final String ESCAPED_PASSWORD = "\\fault (a step with a password and escapes)";
 
-    /** Matches a line that has a statement for a named virtual cluster, up to the statement. */
-    public static final Pattern TARGETED = Pattern.compile("\\s*\\\\vc\\s+in\\s+\\S+\\s+");
+    /** Matches {@code \vc in NAME SQL} up to the statement, also if the name was forgotten. */
+    public static final Pattern TARGETED = Pattern.compile("\\s*\\\\vc\\s+in\\s+(?:(?!(?i:create|alter|set)\\s)\\S+\\s+)?");
 
     private final Simulation simulation;
     private final Map<String, ConsoleCommand> commands = new LinkedHashMap<>();

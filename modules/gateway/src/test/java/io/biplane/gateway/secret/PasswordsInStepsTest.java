@@ -22,4 +22,17 @@ class PasswordsInStepsTest {
                 .startsWith("\\fault")
                 .doesNotContain("sekret");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER USER ann PASSWORD 'it''s sekret'",
+                "SET CLUSTER SETTING enterprise.license = 'sekret'"
+            })
+    void when_aStatementNamesItsVirtualCluster_then_theRecordedLineLacksItsSecret(String sql) {
+        assertThat(Passwords.replaceInLine("\\vc in east.app " + sql, new StandIns()))
+                .startsWith("\\vc in east.app " + sql.substring(0, 20))
+                .doesNotContain("sekret");
+        assertThat(Passwords.replaceInLine("\\vc in " + sql, new StandIns())).doesNotContain("sekret");
+    }
 }
