@@ -8,7 +8,6 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.runner.step.Spares;
 import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.model.Scenario;
@@ -22,7 +21,6 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -367,7 +365,7 @@ final class TargetResolver {
                                 .flatMap(cluster -> minority(cluster, others, draw).stream())
                                 .toList();
             case LIVENESS_QUORUM -> livenessQuorum(clusters.named(group.cluster()));
-            case SYSTEM_QUORUM -> systemQuorum(clusters.named(group.cluster()));
+            case SYSTEM_QUORUM -> SystemQuorum.of(clusters.named(group.cluster()));
         };
     }
 
@@ -464,24 +462,7 @@ final class TargetResolver {
                 .toList();
     }
 
-    /** Prefers the voters that hold the fewest replicas of other virtual clusters. */
-    private static List<String> systemQuorum(SimCluster cluster) {
-        RangeDescriptor range = cluster.systemTablesRange();
-        List<NodeId> left = new ArrayList<>(voters(range).toList());
-        int count = (left.size() + 1) / 2;
-        List<RangeDescriptor> applications = cluster.ranges().stream()
-                .filter(other -> !TenantKeys.owner(other.span().start()).isSystem())
-                .toList();
-        left.sort(Comparator.comparingLong(
-                node -> applications.stream().filter(other -> other.isOn(node)).count()));
-        return left.stream()
-                .flatMap(node -> cluster.nodeOf(node).stream())
-                .map(SimNode::name)
-                .limit(count)
-                .toList();
-    }
-
-    private static Stream<NodeId> voters(RangeDescriptor range) {
+    static Stream<NodeId> voters(RangeDescriptor range) {
         return range.replicas().stream()
                 .filter(ReplicaDescriptor::isVoter)
                 .map(ReplicaDescriptor::node);

@@ -23,6 +23,8 @@ class OverviewTest {
     void when_faultsAreChosenByKeyboard_then_theOverviewShowsWhatClientsSee() throws Exception {
         try (Demo demo = new Demo(home, "demo", "--nodes", "9")) {
             browser.open(demo.loginUrl());
+            browser.find(".no-traffic");
+            browser.assertFits("no-traffic");
             activate("#start-load");
             browser.awaitText("#answers", "8 clients");
             demo.type("\\time pause", "paused");
@@ -50,6 +52,7 @@ class OverviewTest {
             assertThat(browser.awaitText("#events", "demoapp can write again."))
                     .contains("acquired the lease of r7.")
                     .doesNotContain("opened a session");
+            browser.awaitText("#speed", "paused");
             browser.assertFits("kill");
             browser.click("#routine");
             browser.find("#events .routine");
@@ -65,6 +68,17 @@ class OverviewTest {
             awaitProbes("demoapp", true, 5);
             browser.assertFits("control-plane");
 
+            browser.open(demo.url("/?cluster=system&page=ranges"));
+            browser.awaitText("#ranges tr:has(.badge.bad)", "system.tables");
+            assertThat(browser.texts("#ranges tr:has(.badge.bad)"))
+                    .noneMatch(row -> row.contains("demoapp"));
+            browser.assertFits("ranges-without-quorum");
+            browser.open(demo.url("/?cluster=demoapp&page=sql"));
+            browser.awaitText("#statements", "upsert into demo_load");
+            assertThat(browser.texts("#sessions tbody tr")).hasSize(8);
+            browser.assertFits("sessions");
+
+            browser.open(demo.url("/"));
             activate("summary");
             browser.tabTo("[data-link='n1 n2']");
             browser.press(Keys.ARROW_DOWN, Keys.ENTER);

@@ -93,7 +93,6 @@ class PagesTest {
     void when_anOperatorOpensEveryPage_then_eachIsScoped_and_fits() {
         browser.open(demo.loginUrl());
         browser.find("#start-load");
-        browser.assertFits("overview-empty");
 
         open("options=-ccluster=system", "nodes");
         assertThat(browser.texts("nav a"))

@@ -26,7 +26,8 @@ public final class Console {
     public static final String ESCAPED_PASSWORD = "\\fault (a step with a password and escapes)";
 
     /** Matches {@code \vc in NAME SQL} up to the statement, also if the name was forgotten. */
-    public static final Pattern TARGETED = Pattern.compile("\\s*\\\\vc\\s+in\\s+(?:(?!(?i:create|alter|set)\\s)\\S+\\s+)?");
+    public static final Pattern TARGETED =
+            Pattern.compile("\\s*\\\\vc\\s+in\\s+(?:(?!(?i:create|alter|set)\\s)\\S+\\s+)?");
 
     private final Simulation simulation;
     private final Map<String, ConsoleCommand> commands = new LinkedHashMap<>();

@@ -147,6 +147,7 @@ final class ChartPages {
     static List<Fault> faults(PageQuery query) {
         return query.watch().faults().windows().stream()
                 .filter(window -> query.view().visitor().isOperator())
+                .filter(window -> !window.action().verb().equals("heal"))
                 .map(ChartPages::fault)
                 .filter(fault -> fault.until().orElse(Double.MAX_VALUE) >= query.fromSecond())
                 .toList();

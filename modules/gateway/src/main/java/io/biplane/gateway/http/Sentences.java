@@ -47,7 +47,7 @@ final class Sentences {
             entry("setting.changed", "{name} was set to {value} in {tenant}."),
             entry("version.finalized", "{scope} was finalized at version {version}."),
             entry("version.refused", "{host} refused a version for {scope}: {reason}."),
-            entry("job.status", "The {type} job {job} of {scope} is now {status}."),
+            entry("job.status", "A {type} job of {scope} has the status {status}."),
             entry("job.adopted", "{host} adopted the {type} job {job} of {scope} from {from}."),
             entry("txn.deadlocked", "{host} aborted a transaction to end a deadlock."),
             entry(

@@ -33,6 +33,7 @@ class PasswordsInStepsTest {
         assertThat(Passwords.replaceInLine("\\vc in east.app " + sql, new StandIns()))
                 .startsWith("\\vc in east.app " + sql.substring(0, 20))
                 .doesNotContain("sekret");
-        assertThat(Passwords.replaceInLine("\\vc in " + sql, new StandIns())).doesNotContain("sekret");
+        assertThat(Passwords.replaceInLine("\\vc in " + sql, new StandIns()))
+                .doesNotContain("sekret");
     }
 }

@@ -11,12 +11,12 @@ import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.cluster.NodeStatus;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,8 @@ class SessionWatchTest {
                     storage: heap
                     virtual_clusters: { app: { ranges: 1 } }
                 """.formatted(nodes);
-        Scenario scenario = ScenarioFile.parse("s", text, Overrides.NONE).scenarios(1).get(0);
+        Scenario scenario =
+                ScenarioFile.parse("s", text, Overrides.NONE).scenarios(1).get(0);
         run = new LiveRun(scenario, RunObserver.NONE);
         watch = new SessionWatch(run);
         new Console(watch, new StepReader("\\fault", text, scenario), Tempo.NONE, "app")
@@ -85,11 +86,16 @@ class SessionWatchTest {
         type("\\fault kill system_quorum");
         run.simulation().runFor(8 * SECOND);
 
+        assertThat(watch.clusters().all().get(0).status())
+                .as("liveness keeps its quorum")
+                .filteredOn(NodeStatus::isLive)
+                .hasSize(6);
         assertThat(working("system")).isEmpty();
         assertThat(type("\\vc in system CREATE VIRTUAL CLUSTER shop")).isEmpty();
         assertThat(working("app")).hasSize(5);
         assertThat(type("CREATE TABLE t (k INT PRIMARY KEY)")).contains("CREATE TABLE");
-        assertThat(type("SET CLUSTER SETTING sql.defaults.distsql = 'off'")).contains("SET CLUSTER");
+        assertThat(type("SET CLUSTER SETTING sql.defaults.distsql = 'off'"))
+                .contains("SET CLUSTER");
         long now = watch.nowNanos() / SECOND;
         assertThat(watch.traffic().points("app", now - 4, now))
                 .hasSize(4)
@@ -108,9 +114,13 @@ class SessionWatchTest {
         assertThat(type("\\load stop")).contains("stopped");
         assertThat(working("app")).hasSize(5);
 
-        assertThat(type("BACKUP DATABASE defaultdb INTO 's3://b/p?AUTH=implicit' WITH revision_history"))
+        assertThat(
+                        type(
+                                "BACKUP DATABASE defaultdb INTO 's3://b/p?AUTH=implicit' WITH revision_history"))
                 .contains("succeeded");
-        assertThat(type("RESTORE DATABASE defaultdb FROM LATEST IN 's3://b/p?AUTH=implicit' WITH new_db_name = 'copy'"))
+        assertThat(
+                        type(
+                                "RESTORE DATABASE defaultdb FROM LATEST IN 's3://b/p?AUTH=implicit' WITH new_db_name = 'copy'"))
                 .contains("succeeded");
         for (String table : List.of("first", "copy.first")) {
             assertThat(type("SELECT k FROM " + table)).contains("7", "(1 row)");

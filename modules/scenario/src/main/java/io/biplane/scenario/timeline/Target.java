@@ -155,7 +155,7 @@ public sealed interface Target {
          * first.
          */
         LIVENESS_QUORUM,
-        /** The same for {@code system.tables}; nodes with few replicas of applications first. */
+        /** The same for {@code system.tables}; it spares other ranges where it can. */
         SYSTEM_QUORUM;
 
         /** Whether it is the quorum of one range, and so of one cluster. */

@@ -44,7 +44,7 @@ function options(latest, { lines, log, format, last }, onCursor) {
     scales: {
       x: { time: false, range: () => timeRange(latest.current) },
       y: log
-        ? { distr: 3, range: (_, min, max) => [Math.min(0.5, min ?? 1), 10 ** Math.max(1, Math.ceil(Math.log10(max ?? 1)))] }
+        ? { distr: 3, range: (_, min, max) => [Math.max(0.01, Math.min(0.5, min ?? 1)), 10 ** Math.max(1, Math.ceil(Math.log10(max ?? 1)))] }
         : { range: (_, min, max) => [0, uPlot.rangeNum(0, Math.max(max ?? 0, 4), 0.1, true)[1]] },
     },
     axes: [

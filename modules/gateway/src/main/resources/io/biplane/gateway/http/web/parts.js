@@ -62,10 +62,10 @@ export const Strip = ({ probes }) => html`<ul class="strip">${probes.map(({ labe
 })}</ul>`;
 
 function linkState({ loss, slowed, round_trip }, isUp) {
-  if (!isUp) return ['idle', 'down', 'a node is down'];
+  if (!isUp) return ['idle', '–', 'a node is down'];
   if (loss >= 1) return ['bad', 'cut', 'cut'];
   if (loss > 0) return ['warn', `${number(100 * loss)}%`, `loses ${number(100 * loss)}% of packets`];
-  return slowed ? ['warn', 'slow', 'slowed by a fault'] : ['plain', number(round_trip), `round trip ${millis(round_trip)}`];
+  return slowed ? ['warn', 'lag', 'slowed by a fault'] : ['plain', number(round_trip), `round trip ${millis(round_trip)}`];
 }
 
 /** One tab stop; the arrow keys move between the links. */

@@ -45,7 +45,7 @@ export function Prompt({ state }) {
         ${state.names.map(name => html`<option key=${name} value=${name}>${name}${'>'}</option>`)}
       </select>
       <input id="line" name="line" aria-label="SQL statement or command" autocomplete="off" spellcheck=${false} onKeyDown=${recall}
-        placeholder=${'SQL as root, \\fault kill n2, or \\? for help'} />
+        placeholder=${'SQL as root, or \\? for commands'} />
       <button class="primary">Run</button>
       <button type="button" aria-expanded=${store.outputOpen} aria-controls="answers"
         onClick=${() => update({ outputOpen: !store.outputOpen })}>${store.outputOpen ? 'Hide output' : 'Output'}</button>

@@ -33,7 +33,7 @@ function Picker({ state }) {
 
 function Clock({ state }) {
   return html`<p id="clock"><b>${state.time.toFixed(state.paused ? 6 : 1)} s</b>
-    <span id="speed">${state.paused ? 'paused' : state.speed.replace('x', '×')}</span></p>`;
+    <span id="speed">${state.paused ? 'paused' : state.speed.replace(/^x/, '×')}</span></p>`;
 }
 
 function TimeControls({ state }) {

@@ -3,7 +3,7 @@ import { html, useState } from '../lib.js';
 import { Badge, Card, Events, Matrix, NodeTiles, Strip, Target } from '../parts.js';
 import { Traffic } from '../charts.js';
 import { ActiveFaults, offerVirtualCluster } from '../faults.js';
-import { count, number, short } from '../format.js';
+import { count, number, prefix, short } from '../format.js';
 
 function Plane({ plane: { info, probes, leaseholders } }) {
   const started = info.service_mode === 'shared';
@@ -74,6 +74,6 @@ export function Metrics({ data: { plane, charts }, state }) {
       <${ActiveFaults} faults=${charts.faults} />
       ${state.admin && html`<${Events} />`}
     </div>
-    <${Traffic} charts=${charts} loadIn=${plane.info.name} />
+    <${Traffic} charts=${charts} loadIn=${plane.info.system && state.default_target?.startsWith(prefix(plane.info.name)) ? state.default_target : plane.info.name} />
   </div>`;
 }
