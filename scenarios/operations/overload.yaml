@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: three times the capacity for 30 seconds
 description: >-
-  Three nodes with one slow core each can serve about 130 reads a second, and are asked for 400, half of them by the system virtual cluster.
+  Three nodes with one slow core each can serve about 100 statements a second, and are asked for 300, half of them by the system virtual cluster.
   Statements wait for seconds. Liveness, Raft and the SQL servers' heartbeats bypass the queue, so no lease and no session is lost.
 
 clusters:
@@ -14,8 +14,8 @@ clusters:
       main: { ranges: 3 }
 
 load:
-  app: { workload: kv, virtual_cluster: main, clients: 600, rate: 200/s, read_percent: 95, keys: 1000, timeout: 60s }
-  ops: { workload: kv, virtual_cluster: system, clients: 900, rate: 200/s, read_percent: 95, keys: 1000, timeout: 60s }
+  app: { workload: kv, virtual_cluster: main, clients: 300, rate: 150/s, read_percent: 95, keys: 1000, timeout: 60s }
+  ops: { workload: kv, virtual_cluster: system, clients: 300, rate: 150/s, read_percent: 95, keys: 1000, timeout: 60s }
 
 timeline:
   - { at: 5s, id: overload, slow_cpu: { node: [n1, n2, n3], factor: 100 }, for: 30s }
