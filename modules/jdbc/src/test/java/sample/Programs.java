@@ -1,0 +1,511 @@
+package sample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Date;
+import java.util.List;
+import java.util.Random;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Ordinary concurrent code. Each public method checks itself and returns what may depend on the
+ * seed. Its timeouts would take hours in real time.
+ */
+public final class Programs {
+    private static final Random SHARED = new Random();
+    private static final Clock CLOCK = Clock.systemUTC();
+
+    private Programs() {}
+
+    private interface Action {
+        void run() throws Exception;
+    }
+
+    private static Thread started(Action action) {
+        Thread thread = new Thread(() -> {
+            try {
+                action.run();
+            } catch (Exception failed) {
+                throw new IllegalStateException(failed);
+            }
+        });
+        thread.start();
+        return thread;
+    }
+
+    private static void together(int count, Action action) throws InterruptedException {
+        List<Thread> threads = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            threads.add(started(action));
+        }
+        for (Thread thread : threads) {
+            thread.join();
+        }
+    }
+
+    private static void takes(long seconds, Action action) throws Exception {
+        long start = System.nanoTime();
+        action.run();
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+                .isEqualTo(Duration.ofSeconds(seconds));
+    }
+
+    public static Object clocks() throws Exception {
+        Supplier<Instant> now = Instant::now;
+        Supplier<Date> date = Date::new;
+        LongSupplier millis = System::currentTimeMillis;
+        takes(90, () -> {
+            Thread.sleep(30_000);
+            MINUTES.sleep(1);
+        });
+        Instant expected = Instant.ofEpochSecond(90);
+        assertThat(List.of(
+                        now.get(),
+                        date.get().toInstant(),
+                        new Date() {}.toInstant(),
+                        CLOCK.instant(),
+                        Instant.ofEpochMilli(millis.getAsLong()),
+                        ZonedDateTime.now().toInstant(),
+                        LocalDateTime.now(ZoneOffset.UTC).toInstant(ZoneOffset.UTC)))
+                .containsOnly(expected);
+        return "";
+    }
+
+    public static Object spin_loops() throws Exception {
+        long end = System.nanoTime() + 50_000_000;
+        while (System.nanoTime() < end) {
+            // Only the clock is read.
+        }
+        AtomicBoolean isSet = new AtomicBoolean();
+        started(() -> {
+            Thread.sleep(200);
+            isSet.set(true);
+        });
+        while (!isSet.get()) {
+            Thread.yield();
+        }
+        return System.nanoTime();
+    }
+
+    private static final class Lazy {
+        static final UUID ID = UUID.randomUUID();
+    }
+
+    public static Object random_numbers() throws Exception {
+        IntSupplier bound = ThreadLocalRandom.current()::nextInt;
+        Supplier<Random> made = Random::new;
+        Random general = ThreadLocalRandom.current();
+        List<Integer> deck = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6, 7, 8));
+        Collections.shuffle(deck, general);
+        assertThat(new Random(42).nextInt()).isEqualTo(-1170105035);
+        assertThat(UUID.randomUUID().version()).isEqualTo(4);
+        assertThat(UUID.randomUUID().variant()).isEqualTo(2);
+        return List.of(
+                Lazy.ID,
+                SHARED.nextGaussian(),
+                made.get().nextLong(),
+                bound.getAsInt(),
+                general.nextDouble(),
+                ThreadLocalRandom.current().nextLong(5, 1L << 50),
+                ThreadLocalRandom.current().ints(3).sum(),
+                new SecureRandom().nextLong(),
+                SecureRandom.getInstanceStrong().nextLong(),
+                Math.random(),
+                UUID.randomUUID(),
+                deck);
+    }
+
+    public static Object random_order_of_thread_subclasses() throws Exception {
+        List<Integer> order = new ArrayList<>();
+        class Worker extends Thread {
+            private final int number;
+
+            Worker(int number) {
+                this.number = number;
+            }
+
+            @Override
+            public void run() {
+                try {
+                    sleep(1_000);
+                    order.add(number);
+                } catch (InterruptedException interrupted) {
+                    order.add(-number);
+                }
+            }
+        }
+        List<Worker> workers = List.of(new Worker(1), new Worker(2), new Worker(3), new Worker(4));
+        workers.forEach(Worker::start);
+        assertThat(workers.get(0).isAlive()).isTrue();
+        assertThatThrownBy(workers.get(0)::start).isInstanceOf(IllegalThreadStateException.class);
+        Thread.sleep(1);
+        assertThat(workers.get(3).getState()).isEqualTo(Thread.State.TIMED_WAITING);
+        workers.get(3).interrupt();
+        for (Worker worker : workers) {
+            worker.join();
+        }
+        assertThat(order).startsWith(-4).containsExactlyInAnyOrder(-4, 1, 2, 3);
+        return order;
+    }
+
+    private static final class Mailbox {
+        private static int total;
+        private Integer item;
+
+        synchronized void put(int next) throws InterruptedException {
+            while (item != null) {
+                wait();
+            }
+            item = next;
+            notifyAll();
+        }
+
+        synchronized int take() throws InterruptedException {
+            while (item == null) {
+                wait();
+            }
+            int taken = item;
+            item = null;
+            notifyAll();
+            return taken;
+        }
+
+        static synchronized long add(long amount) throws InterruptedException {
+            int before = total;
+            Thread.sleep(1_000);
+            total = before + (int) amount;
+            return total;
+        }
+    }
+
+    public static Object monitors() throws Exception {
+        Mailbox box = new Mailbox();
+        Mailbox.total = 0;
+        Thread producers = started(() -> together(3, () -> box.put(2)));
+        takes(3, () -> together(3, () -> Mailbox.add(box.take())));
+        producers.join();
+        assertThat(Mailbox.total).isEqualTo(6);
+
+        Object monitor = new Object();
+        takes(61, () -> {
+            synchronized (monitor) {
+                started(() -> {
+                    synchronized (monitor) {
+                        Thread.sleep(61_000);
+                    }
+                });
+                monitor.wait(60_000);
+            }
+        });
+        Thread main = Thread.currentThread();
+        started(main::interrupt);
+        synchronized (monitor) {
+            takes(
+                    0,
+                    () -> assertThatThrownBy(monitor::wait)
+                            .isInstanceOf(InterruptedException.class));
+        }
+        return "";
+    }
+
+    public static Object locks() throws Exception {
+        @SuppressWarnings("serial")
+        Lock lock = new ReentrantLock() {};
+        Condition changed = lock.newCondition();
+        takes(
+                30,
+                () -> together(3, () -> {
+                    lock.lock();
+                    try {
+                        Thread.sleep(10_000);
+                    } finally {
+                        lock.unlock();
+                    }
+                }));
+        lock.lock();
+        takes(5, () -> together(1, () -> assertThat(lock.tryLock(5, SECONDS)).isFalse()));
+        takes(60, () -> assertThat(changed.await(1, MINUTES)).isFalse());
+        started(() -> {
+            lock.lockInterruptibly();
+            changed.signal();
+            lock.unlock();
+        });
+        takes(0, changed::await);
+        lock.unlock();
+
+        ReadWriteLock both = new ReentrantReadWriteLock();
+        Action read = () -> {
+            both.readLock().lock();
+            Thread.sleep(10_000);
+            both.readLock().unlock();
+        };
+        takes(10, () -> together(3, read));
+        takes(10, () -> {
+            started(read);
+            Thread.sleep(1_000);
+            both.writeLock().lock();
+        });
+        both.writeLock().unlock();
+        return "";
+    }
+
+    public static Object latches_semaphores_and_parking() throws Exception {
+        CountDownLatch latch = new CountDownLatch(4);
+        Semaphore permits = new Semaphore(2);
+        takes(60, () -> assertThat(latch.await(1, MINUTES)).isFalse());
+        started(() -> together(4, () -> {
+            permits.acquire();
+            Thread.sleep(10_000);
+            permits.release();
+            latch.countDown();
+        }));
+        takes(20, latch::await);
+        takes(7, () -> assertThat(permits.tryAcquire(3, 7, SECONDS)).isFalse());
+        Thread main = Thread.currentThread();
+        started(() -> {
+            LockSupport.parkNanos(SECONDS.toNanos(9));
+            LockSupport.unpark(main);
+        });
+        takes(9, LockSupport::park);
+        return "";
+    }
+
+    public static Object queues() throws Exception {
+        for (BlockingQueue<Integer> queue : List.<BlockingQueue<Integer>>of(
+                new ArrayBlockingQueue<>(1),
+                new LinkedBlockingDeque<>(1),
+                new SynchronousQueue<>())) {
+            takes(60, () -> assertThat(queue.poll(1, MINUTES)).isNull());
+            Thread producer = started(() -> {
+                for (int i = 0; i < 3; i++) {
+                    queue.put(i);
+                }
+            });
+            Thread.sleep(1_000);
+            assertThat(producer.isAlive()).isTrue();
+            assertThat(List.of(queue.take(), queue.take(), queue.take())).containsExactly(0, 1, 2);
+        }
+        return "";
+    }
+
+    public static Object executors() throws Exception {
+        AtomicInteger finished = new AtomicInteger();
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(2, 2, 1, MINUTES, new LinkedBlockingQueue<>()) {
+                    @Override
+                    protected void afterExecute(Runnable task, Throwable thrown) {
+                        super.afterExecute(task, thrown);
+                        finished.incrementAndGet();
+                    }
+                };
+        Callable<Integer> slow = () -> {
+            Thread.sleep(10_000);
+            return 1;
+        };
+        takes(20, () -> pool.invokeAll(List.of(slow, slow, slow)));
+        takes(0, () -> assertThat(pool.invokeAny(List.of(slow, () -> 2))).isEqualTo(2));
+        takes(
+                3,
+                () -> assertThatThrownBy(() -> pool.submit(slow).get(3, SECONDS))
+                        .isInstanceOf(TimeoutException.class));
+        pool.shutdown();
+        takes(7, () -> assertThat(pool.awaitTermination(1, MINUTES)).isTrue());
+        assertThat(finished).hasValue(6);
+
+        ExecutorService single = Executors.newSingleThreadExecutor();
+        Future<Integer> stopped = single.submit(slow);
+        Thread.sleep(1_000);
+        single.shutdownNow();
+        takes(
+                0,
+                () -> assertThatThrownBy(stopped::get)
+                        .hasCauseInstanceOf(InterruptedException.class));
+        return "";
+    }
+
+    public static Object schedules() throws Exception {
+        ScheduledExecutorService pool = Executors.newSingleThreadScheduledExecutor();
+        AtomicInteger ticks = new AtomicInteger();
+        pool.scheduleAtFixedRate(ticks::incrementAndGet, 1, 10, SECONDS);
+        pool.schedule(() -> ticks.set(100), 5, SECONDS).cancel(false);
+        takes(35, () -> assertThat(pool.schedule(ticks::get, 35, SECONDS).get()).isEqualTo(4));
+        pool.shutdown();
+        takes(0, () -> assertThat(pool.awaitTermination(1, MINUTES)).isTrue());
+
+        Timer timer = new Timer();
+        timer.schedule(
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        if (ticks.decrementAndGet() == 1) {
+                            cancel();
+                        }
+                    }
+                },
+                10_000,
+                10_000);
+        Thread.sleep(25_000);
+        assertThat(ticks).hasValue(2);
+        Thread.sleep(60_000);
+        assertThat(ticks).hasValue(1);
+        timer.cancel();
+        return "";
+    }
+
+    public static Object completable_futures() throws Exception {
+        Function<Supplier<Integer>, CompletableFuture<Integer>> async =
+                CompletableFuture::supplyAsync;
+        takes(
+                5,
+                () -> assertThat(async.apply(() -> {
+                                    LockSupport.parkNanos(SECONDS.toNanos(5));
+                                    return 1;
+                                })
+                                .thenApplyAsync(one -> one + 1)
+                                .join())
+                        .isEqualTo(2));
+        takes(
+                60,
+                () -> assertThatThrownBy(new CompletableFuture<>().orTimeout(1, MINUTES)::get)
+                        .hasCauseInstanceOf(TimeoutException.class));
+        takes(
+                8,
+                () -> CompletableFuture.runAsync(
+                                () -> {}, CompletableFuture.delayedExecutor(8, SECONDS))
+                        .get());
+        return "";
+    }
+
+    static Object deadlock() throws Exception {
+        Object first = new Object();
+        Lock second = new ReentrantLock();
+        synchronized (first) {
+            started(() -> {
+                second.lock();
+                synchronized (first) {
+                    second.unlock();
+                }
+            });
+            Thread.sleep(1);
+            second.lock();
+        }
+        return "";
+    }
+
+    static Object deadlock_beside_a_timer() throws Exception {
+        new Timer(true)
+                .schedule(
+                        new TimerTask() {
+                            @Override
+                            public void run() {}
+                        },
+                        0,
+                        30_000);
+        return deadlock();
+    }
+
+    static Object endless() throws Exception {
+        while (true) {
+            MINUTES.sleep(1);
+        }
+    }
+
+    static Object uncaught() throws Exception {
+        together(1, () -> assertThat("a thread").isEmpty());
+        return "";
+    }
+
+    static Object not_simulated() throws Exception {
+        return new CyclicBarrier(2).await();
+    }
+
+    /** Daemons that wait in each way, one of them on a monitor that another holds. */
+    static Object daemons() throws Exception {
+        Object monitor = new Object();
+        List<Thread> made = new ArrayList<>();
+        ExecutorService pool = Executors.newCachedThreadPool(task -> {
+            made.add(new Thread(task));
+            made.get(made.size() - 1).setDaemon(true);
+            return made.get(made.size() - 1);
+        });
+        for (long millis : new long[] {0, 1_000_000}) {
+            pool.submit(() -> {
+                synchronized (monitor) {
+                    Thread.sleep(millis);
+                    monitor.wait();
+                }
+                return null;
+            });
+            Thread.sleep(1);
+        }
+        pool.submit(() -> {});
+        Thread.sleep(1);
+        return made;
+    }
+
+    /** Uses the substitutes and hooks on ordinary threads. */
+    static Object outside_a_run() throws Exception {
+        ScheduledExecutorService pool = Executors.newScheduledThreadPool(1);
+        ExecutorService cached = Executors.newCachedThreadPool();
+        Mailbox box = new Mailbox();
+        try {
+            pool.schedule(
+                    () -> cached.submit(() -> {
+                        box.put(7);
+                        return null;
+                    }),
+                    1,
+                    TimeUnit.MILLISECONDS);
+            assertThat(box.take()).isEqualTo(7);
+            return CompletableFuture.supplyAsync(Instant::now).get();
+        } finally {
+            pool.shutdown();
+            cached.shutdown();
+        }
+    }
+}

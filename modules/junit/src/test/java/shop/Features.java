@@ -1,0 +1,89 @@
+package shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Database;
+import io.biplane.junit.sim.Expect;
+import io.biplane.junit.sim.Load;
+import io.biplane.junit.sim.SimClock;
+import io.biplane.junit.sim.Sql;
+
+import java.net.SocketTimeoutException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+
+import javax.sql.DataSource;
+
+/** Tests of applications that pass. */
+public class Features {
+    @BiplaneTest(seeds = 1)
+    void a_named_node_times_out_and_resets(
+            Database db, ExecutorService threads, Chaos chaos, SimClock clock) throws Exception {
+        try (Connection impatient =
+                        DriverManager.getConnection(db.node("n2").url() + "&socketTimeout=3");
+                Connection patient = db.node("n2").dataSource().getConnection()) {
+            var pause = threads.submit(() -> chaos.inject("pause: n2")).get();
+            Duration start = clock.now();
+            assertThatThrownBy(() -> impatient.createStatement().execute("SELECT 1"))
+                    .hasRootCauseInstanceOf(SocketTimeoutException.class);
+            assertThat(clock.now().minus(start)).isEqualTo(Duration.ofSeconds(3));
+            pause.heal();
+            assertThat(patient.isValid(5)).isTrue();
+
+            chaos.kill("n2");
+            assertThatThrownBy(() -> patient.createStatement().execute("SELECT 1"))
+                    .hasRootCauseMessage("Connection reset");
+        }
+        assertThatThrownBy(() -> db.node("n2").dataSource().getConnection())
+                .isInstanceOf(SQLException.class);
+        assertThat(Orders.number(db.dataSource(), "SELECT 7")).isEqualTo(7);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_query_timeout_and_large_values_work(DataSource db, SimClock clock) throws Exception {
+        try (Connection connection = db.getConnection();
+                Statement slow = connection.createStatement();
+                PreparedStatement echo = connection.prepareStatement("SELECT ?::TEXT")) {
+            Duration start = clock.now();
+            slow.setQueryTimeout(2);
+            assertThatThrownBy(() -> slow.execute("SELECT pg_sleep(60)"))
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            failed -> assertThat(failed.getSQLState()).isEqualTo("57014"));
+            assertThat(clock.now().minus(start))
+                    .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
+
+            String large = "x".repeat(300_000);
+            echo.setString(1, large);
+            ResultSet rows = echo.executeQuery();
+            assertThat(rows.next() && rows.getString(1).equals(large)).isTrue();
+        }
+    }
+
+    @BiplaneTest(seeds = 1)
+    void other_parameters_work_on_any_thread(
+            Database db, ExecutorService threads, Sql sql, SimClock clock, Load load)
+            throws Exception {
+        threads.submit(() -> {
+                    sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
+                    sql.execute("INSERT INTO t VALUES (5)");
+                    clock.run("1s");
+                    Expect.sometimes(true, "a thread ran");
+                })
+                .get();
+        assertThat(Orders.number(db.dataSource(), "SELECT k FROM t")).isEqualTo(5);
+        assertThat(Orders.number(db.dataSource(), "SELECT count(*) FROM kv")).isPositive();
+        assertThatThrownBy(() ->
+                        Orders.number(db.virtualCluster("system").dataSource(), "SELECT k FROM t"))
+                .hasMessageContaining("does not exist");
+    }
+}
