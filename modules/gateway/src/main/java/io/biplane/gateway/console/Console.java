@@ -32,6 +32,7 @@ public final class Console {
     private final Simulation simulation;
     private final Map<String, ConsoleCommand> commands = new LinkedHashMap<>();
     private final Statement statement;
+    private final TimeCommand time;
     private long lineCount;
 
     /**
@@ -43,7 +44,8 @@ public final class Console {
         LiveRun run = watch.run();
         this.simulation = run.simulation();
         this.statement = new Statement(run.clusters(), home);
-        add(new TimeCommand(run, tempo));
+        this.time = new TimeCommand(run, tempo);
+        add(time);
         add(new FaultCommand(run, steps));
         add(new VirtualClusterCommand(statement));
         add(new LoadCommand(watch, statement));
@@ -63,6 +65,16 @@ public final class Console {
     /** Tells something nobody asked for. */
     public void news(String text) {
         simulation.egress().send(CHANNEL, new ConsoleOutput(0, text, false, false));
+    }
+
+    /** How many lines it has read. */
+    public long lineCount() {
+        return lineCount;
+    }
+
+    /** Lines that give another console the speed of this one, paused or not. */
+    public List<String> paceLines() {
+        return time.paceLines();
     }
 
     /** One line for each way to use a command. */

@@ -6,6 +6,8 @@ import io.biplane.runner.LiveRun;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 
+import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -14,7 +16,8 @@ import java.util.regex.Pattern;
 /** {@code \time}: how fast virtual time goes. */
 final class TimeCommand implements ConsoleCommand {
     static final String HELP =
-            "\\time [pause | resume | step [N] | x10 | max | run 60s]    how fast virtual time goes";
+            "\\time [pause | resume | step [N] | x10 | max | run 60s]    how fast virtual time goes\n"
+                    + "\\time rewind 30s | rewind to 1m30s    go back, and close all client connections";
 
     private static final Pattern SPEED = Pattern.compile("[x×]?(\\d+(?:\\.\\d+)?)[x×]?");
     private static final Pattern STEP = Pattern.compile("step(?: (\\d{1,6}))?");
@@ -24,14 +27,17 @@ final class TimeCommand implements ConsoleCommand {
     private final Simulation simulation;
     private final LiveRun run;
     private final Tempo tempo;
-    private Pace pace = new Pace("x1", Hurry.NEVER);
+    private Pace pace = new Pace("x1", "x1", Hurry.NEVER);
     private boolean isPaused;
 
     /** The {@code \time run} that goes on. */
     private Optional<Running> running = Optional.empty();
 
-    /** @param words what {@code \time} alone tells */
-    private record Pace(String words, Hurry hurry) {}
+    /**
+     * @param command the word that sets it
+     * @param words what {@code \time} alone tells
+     */
+    private record Pace(String command, String words, Hurry hurry) {}
 
     private record Running(Simulation.ControlEvent end, Answer answer) {}
 
@@ -63,7 +69,9 @@ final class TimeCommand implements ConsoleCommand {
         } else if (rest.equals("max")) {
             endRun();
             pace = new Pace(
-                    "as fast as it goes while a client waits, x1 otherwise", Hurry.FOR_CLIENTS);
+                    "max",
+                    "as fast as it goes while a client waits, x1 otherwise",
+                    Hurry.FOR_CLIENTS);
             tempo.speed(1);
             tempo.hurry(pace.hurry());
             answer.last(now());
@@ -74,6 +82,11 @@ final class TimeCommand implements ConsoleCommand {
         } else {
             answer.error(HELP);
         }
+    }
+
+    /** Lines that give another console this pace, and end its {@code \time run}. */
+    List<String> paceLines() {
+        return List.of("\\time " + pace.command(), isPaused ? "\\time pause" : "\\time resume");
     }
 
     private String now() {
@@ -103,6 +116,10 @@ final class TimeCommand implements ConsoleCommand {
         }
         endRun();
         pace = new Pace(
+                "x"
+                        + BigDecimal.valueOf(Math.min(factor, Double.MAX_VALUE))
+                                .stripTrailingZeros()
+                                .toPlainString(),
                 "x" + (factor == Math.rint(factor) ? String.valueOf((long) factor) : factor),
                 Hurry.NEVER);
         tempo.hurry(pace.hurry());

@@ -4,6 +4,7 @@ import io.biplane.checker.history.Visible;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.live.LiveSession;
+import io.biplane.gateway.live.RewindLine;
 import io.biplane.runner.live.Terminal;
 
 import java.io.BufferedReader;
@@ -132,7 +133,9 @@ final class Prompt implements LiveSession.Listener {
             boolean isAnswered = await(PAUSED_MILLIS);
             // What controls time needs none of it: its answer is only late.
             if (!isAnswered && (!session.isPaused() || needsNoTime(line))) {
-                isAnswered = await(patienceMillis);
+                // A rewind prints its progress, and no later line is read before it ends.
+                boolean isRewind = RewindLine.parse(state.line, line).isPresent();
+                isAnswered = await(isRewind ? Long.MAX_VALUE : patienceMillis);
             }
             if (!isAnswered && !isOver()) {
                 terminal.out()

@@ -10,6 +10,7 @@ import io.biplane.testbed.border.ContentHash;
 import io.biplane.testbed.cluster.SimCluster;
 
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,9 @@ public final class FolderBoundary {
 
     /** Who waits for each reply, by id. */
     private final Map<Long, Consumer<FileReply>> waiting = new TreeMap<>();
+
+    /** Requests that have left the simulation and have no reply yet, by id. */
+    private final Map<Long, Output> sent = new LinkedHashMap<>();
 
     private long lastId;
 
@@ -52,8 +56,12 @@ public final class FolderBoundary {
         for (SimCluster cluster : clusters) {
             cluster.externalIoFolders(services -> (request, done) -> send(services, request, done));
         }
+        simulation
+                .egress()
+                .onOutput(CHANNEL, output -> sent.put(((Output) output).id(), (Output) output));
         simulation.inbox().onInput(CHANNEL, payload -> {
             Input input = (Input) payload;
+            sent.remove(input.id());
             Objects.requireNonNull(waiting.remove(input.id())).accept(input.reply());
         });
     }
@@ -71,10 +79,20 @@ public final class FolderBoundary {
     /**
      * Serves requests from a real folder.
      *
+     * @param known replies by id, from the history that a rewind has abandoned. A request that is
+     *     pending at the rewind's target gets its old reply, and is not carried out twice.
      * @return carries out the requests so far; to be run between stretches of the simulation
      */
-    public Runnable serveFrom(RealFolder folder) {
+    public Runnable serveFrom(RealFolder folder, Map<Long, FileReply> known) {
         ArrayDeque<Output> queued = new ArrayDeque<>();
+        for (Output pending : sent.values()) {
+            FileReply reply = known.get(pending.id());
+            if (reply == null) {
+                queued.add(pending);
+            } else {
+                simulation.inbox().submit(CHANNEL, new Input(pending.id(), reply));
+            }
+        }
         simulation.egress().onOutput(CHANNEL, output -> queued.add((Output) output));
         return () -> {
             for (Output next = queued.poll(); next != null; next = queued.poll()) {

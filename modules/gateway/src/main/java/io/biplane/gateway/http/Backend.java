@@ -6,6 +6,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,16 +44,21 @@ final class Backend {
         this.sites = List.copyOf(sites);
     }
 
-    /** The simulation's thread. */
-    void watch(SessionWatch session, Map<SimCluster, String> homes) {
-        watch = session;
+    /** The simulation's thread. Pages show this session once the result has been run. */
+    Runnable watch(SessionWatch session, Map<SimCluster, String> homes) {
         Events next = new Events(events.epoch() + 1);
         next.follow(session);
-        events = next;
         List<SimCluster> clusters = session.clusters().all();
+        List<Runnable> showSites = new ArrayList<>();
         for (int i = 0; i < sites.size(); i++) {
-            sites.get(i).watch(clusters.get(i), homes.getOrDefault(clusters.get(i), "system"));
+            SimCluster cluster = clusters.get(i);
+            showSites.add(sites.get(i).watch(cluster, homes.getOrDefault(cluster, "system")));
         }
+        return () -> {
+            watch = session;
+            events = next;
+            showSites.forEach(Runnable::run);
+        };
     }
 
     /** The simulation's thread. */

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
  *   /                      the console, or the form that leads back to this address
  *   /api/v1/cluster        the state of a page: {@link PageState}
  *   /api/v1/console        POST: a line for the prompt; its answer is in a later state
+ *   /api/v1/prompt         POST: the same, and waits for the answer: {@link AwaitedLines}
  * </pre>
  *
  * <p>The first three need no login, as in the modelled system, and are served by nodes only.

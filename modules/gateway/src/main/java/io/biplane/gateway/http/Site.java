@@ -25,11 +25,11 @@ final class Site {
         this.cookie = cookie;
     }
 
-    /** The simulation's thread. */
-    void watch(SimCluster cluster, String defaultTarget) {
+    /** The simulation's thread. Looks show this cluster once the result has been run. */
+    Runnable watch(SimCluster cluster, String defaultTarget) {
         StatusWatch watch = StatusWatch.of(cluster, defaultTarget);
         MetricRegistry registry = MetricRegistry.watch(cluster);
-        refresh = () -> {
+        return () -> refresh = () -> {
             metrics = registry.read();
             status = watch.status();
         };

@@ -45,6 +45,7 @@ public final class WebConsole implements AutoCloseable {
 
     private final List<Address> addresses;
     private final Backend backend;
+    private final AwaitedLines awaited;
     private final Consumer<String> trouble;
     private final Map<String, WebPort> ports = new TreeMap<>();
 
@@ -100,6 +101,8 @@ public final class WebConsole implements AutoCloseable {
         }
         this.backend = new Backend(sites);
         route("console", line -> Map.of("line", typist.applyAsLong(line.strip())));
+        this.awaited = new AwaitedLines(typist);
+        route("prompt", awaited::ask);
     }
 
     private static Thread daemon(Runnable body) {
@@ -125,13 +128,22 @@ public final class WebConsole implements AutoCloseable {
     // ------------------------------------------------------------------ the simulation's thread
 
     /**
-     * Begins to follow a session whose clusters are not booted yet. It replaces the one before:
-     * logins and ports stay, and pages drop their events.
+     * Begins to follow a session whose clusters are not booted yet.
      *
      * @param homes the default virtual cluster of each cluster, to begin with
+     * @return the action that shows it in place of the one before: logins and ports stay, and pages
+     *     drop their events
      */
-    public void watch(SessionWatch watch, Map<SimCluster, String> homes) {
-        backend.watch(watch, homes);
+    public Runnable watch(SessionWatch watch, Map<SimCluster, String> homes) {
+        return backend.watch(watch, homes);
+    }
+
+    /** Logs in as the form does, and returns the value of a Cookie header. Any thread. */
+    public Optional<String> logIn(String user, String password) {
+        Site site = backend.sites().get(0);
+        return site.logins()
+                .logIn(user, password, site.status())
+                .map(secret -> site.cookie() + "=" + secret);
     }
 
     /** Has pages see how the clusters are now, and answers their queries. */
@@ -142,6 +154,7 @@ public final class WebConsole implements AutoCloseable {
     /** Has pages see what the session's console says. */
     public void console(ConsoleOutput output) {
         backend.events().add(output);
+        awaited.add(output);
     }
 
     /** A node's process has come up, or is gone. */

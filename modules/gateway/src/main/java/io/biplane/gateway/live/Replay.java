@@ -25,8 +25,15 @@ public final class Replay implements AutoCloseable {
 
     /** Boots the session's cluster, up to its zero. */
     public Replay(RecordedSession session) {
-        this.world = new SessionWorld(
-                session.plan(), SourceUris.of(session), (watch, homes) -> Tempo.NONE);
+        this(
+                new SessionWorld(
+                        session.plan(), SourceUris.of(session), (watch, homes) -> Tempo.NONE),
+                session);
+    }
+
+    /** @param world of the session's plan, at its zero */
+    Replay(SessionWorld world, RecordedSession session) {
+        this.world = world;
         this.marks = session.marks();
         world.simulation().inbox().replay(session.inputs());
         check();

@@ -4,6 +4,8 @@ import io.biplane.kernel.trace.StateChange;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.testbed.change.TestbedChange;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.files.NodeLogs;
 
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +23,7 @@ final class SessionLogs implements AutoCloseable {
     private final NodeLogs logs;
     private final Consumer<String> trouble;
     private boolean isOver;
+    private boolean isMuted;
 
     /** Appends to the logs of earlier sessions. */
     SessionLogs(Path folder, Consumer<String> trouble) {
@@ -51,6 +54,25 @@ final class SessionLogs implements AutoCloseable {
         attempt(() -> logs.zero(zeroNanos));
     }
 
+    /** Drops all lines until {@link #unmute}: those of a replay are in the files already. */
+    void mute() {
+        isMuted = true;
+        logs.leaveThread();
+    }
+
+    void unmute() {
+        isMuted = false;
+        logs.followThread();
+    }
+
+    /** Marks the place in each node's log at which time goes back. */
+    void rewound(SimClusters clusters) {
+        for (SimNode node : clusters.nodes()) {
+            long nowNanos = clusters.of(node.name()).simulation().nowNanos();
+            attempt(() -> logs.note(nowNanos, node.name(), "session rewound to this time"));
+        }
+    }
+
     void flush() {
         attempt(logs::flush);
     }
@@ -67,7 +89,7 @@ final class SessionLogs implements AutoCloseable {
 
     private void attempt(Runnable write) {
         try {
-            if (!isOver) {
+            if (!isOver && !isMuted) {
                 write.run();
             }
         } catch (UncheckedIOException failure) {

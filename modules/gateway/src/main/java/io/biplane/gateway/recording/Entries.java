@@ -10,6 +10,7 @@ import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.port.ConnectionSecrets;
 import io.biplane.testbed.border.BorderInput;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -46,6 +47,17 @@ final class Entries {
     private static final int FILE_REPLY = 7;
 
     private Entries() {}
+
+    /** All entries of a session; the marks come last, so that every input counts. */
+    static List<byte[]> all(RecordedSession session) {
+        List<byte[]> entries = new ArrayList<>();
+        entries.add(of(session.plan()));
+        entries.add(ofPorts(session.firstPorts()));
+        session.matches().forEach(match -> entries.add(of(match)));
+        session.inputs().forEach(input -> entries.add(of(input)));
+        session.marks().forEach(mark -> entries.add(of(mark)));
+        return entries;
+    }
 
     static byte[] of(SessionPlan plan) {
         ByteWriter out = new ByteWriter(1_024).u8(PLAN).u8(FORMAT);

@@ -43,6 +43,11 @@ public record RecordedSession(
         return marks.get(marks.size() - 1);
     }
 
+    /** The same session with another history. */
+    public RecordedSession with(List<RecordedInput> otherInputs, List<Mark> otherMarks) {
+        return new RecordedSession(plan, otherInputs, otherMarks, firstPorts, matches);
+    }
+
     /** Whether a file looks like a recording. */
     public static boolean isAt(Path file) {
         if (!Files.isRegularFile(file)) {

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -29,6 +31,11 @@ public final class Recorder implements AutoCloseable {
     /** Goes on in another file, which begins with all there is. */
     private record GoOnAt(Path path) implements Order {}
 
+    private record Read(CompletableFuture<RecordedSession> result) implements Order {}
+
+    private record Replace(RecordedSession session, CompletableFuture<Void> result)
+            implements Order {}
+
     private enum End implements Order {
         INSTANCE
     }
@@ -39,6 +46,9 @@ public final class Recorder implements AutoCloseable {
 
     private final Consumer<String> trouble;
     private final Thread thread;
+
+    /** Fails when the thread ends, so that nobody waits for an order that it has left. */
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     /**
      * Begins a recording, in place of any that was there.
@@ -88,6 +98,36 @@ public final class Recorder implements AutoCloseable {
         orderNow(new Append(Entries.of(mark)));
     }
 
+    /**
+     * Waits until everything is written, and reads it back.
+     *
+     * @throws IllegalStateException with a message for the user
+     */
+    public RecordedSession read() {
+        Read order = new Read(new CompletableFuture<>());
+        return await(order, order.result());
+    }
+
+    /**
+     * Atomically replaces the recording by another history, and waits for that.
+     *
+     * @throws IllegalStateException with a message for the user; the recording is as before
+     */
+    public void replace(RecordedSession session) {
+        Replace order = new Replace(session, new CompletableFuture<>());
+        await(order, order.result());
+    }
+
+    private <T> T await(Order order, CompletableFuture<T> result) {
+        orderNow(order);
+        try {
+            CompletableFuture.anyOf(result, ended).join();
+            return result.join();
+        } catch (CompletionException failure) {
+            throw new IllegalStateException(failure.getCause().getMessage(), failure.getCause());
+        }
+    }
+
     private void run(Path first) {
         try (PrivateFiles files = new PrivateFiles()) {
             files.delete(first);
@@ -99,6 +139,8 @@ public final class Recorder implements AutoCloseable {
             trouble.accept("the session is no longer recorded: " + full.getMessage());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
+        } finally {
+            ended.completeExceptionally(new IOException("the session is no longer recorded"));
         }
     }
 
@@ -120,9 +162,51 @@ public final class Recorder implements AutoCloseable {
                 if (copy(path, other.path(), files)) {
                     return Optional.of(other.path());
                 }
+            } else if (order instanceof Read read) {
+                read(path, read.result());
+            } else if (order instanceof Replace replace) {
+                if (replace(path, replace, files)) {
+                    return Optional.of(path);
+                }
             } else {
                 return Optional.empty();
             }
+        }
+    }
+
+    private static void read(Path path, CompletableFuture<RecordedSession> result) {
+        try {
+            result.complete(RecordedSession.read(path));
+        } catch (RuntimeException | OutOfMemoryError failure) {
+            result.completeExceptionally(new IOException(
+                    "the recording is unreadable: " + failure.getMessage(), failure));
+        }
+    }
+
+    /** Whether the file is a new one now. */
+    private static boolean replace(Path path, Replace order, PrivateFiles files)
+            throws IOException {
+        Path fresh = path.resolveSibling(
+                "." + path.getFileName() + "." + ProcessHandle.current().pid());
+        try {
+            files.delete(fresh);
+            ForcedFile file = new ForcedFile(files, fresh);
+            FrameFile frames = FrameFile.open(fresh.toString(), file, entry -> {});
+            Entries.all(order.session()).forEach(frames::append);
+            sync(file, frames);
+            files.move(fresh, path);
+            order.result().complete(null);
+            return true;
+        } catch (IOException | UncheckedIOException failure) {
+            order.result()
+                    .completeExceptionally(new IOException(
+                            "cannot replace " + path + " (" + failure.getMessage()
+                                    + "); make room, or move the recording with \\record FILE",
+                            failure));
+            if (Files.isRegularFile(fresh)) {
+                files.delete(fresh);
+            }
+            return false;
         }
     }
 

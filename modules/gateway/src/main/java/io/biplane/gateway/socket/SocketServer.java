@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /**
- * Real sockets, all on one thread of their own. Its methods may be called on any thread and return
- * at once; what clients do is handed on as {@link BorderInput}.
+ * Real sockets, all on one thread of their own. Its methods may be called on any thread and, unless
+ * they say otherwise, return at once; what clients do is handed on as {@link BorderInput}.
  */
 public final class SocketServer implements AutoCloseable {
     /** Bytes read from a socket at once. */
@@ -45,7 +45,7 @@ public final class SocketServer implements AutoCloseable {
     private final Entropy entropy = new Entropy();
     private final StandIns standIns;
     private final Selector selector;
-    private final Consumer<BorderInput> inputs;
+    private Consumer<BorderInput> inputs;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(READ_BYTES);
     private final Optional<SSLContext> encryption;
@@ -156,6 +156,25 @@ public final class SocketServer implements AutoCloseable {
                 settle(connection);
             }
         });
+    }
+
+    /**
+     * Resets all connections without reporting it as input, and waits for that. The ports stay.
+     *
+     * @param next takes what clients do from then on
+     * @return how many connections there were
+     */
+    public int resetAll(Consumer<BorderInput> next) {
+        CompletableFuture<Integer> count = new CompletableFuture<>();
+        submit(() -> {
+            connections.forEach(
+                    (number, connection) -> connection.take(new BorderOutput.Closed(number, true)));
+            int closed = connections.size();
+            connections.clear();
+            inputs = next;
+            count.complete(closed);
+        });
+        return count.join();
     }
 
     private void run() {

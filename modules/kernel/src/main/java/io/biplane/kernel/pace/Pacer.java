@@ -135,7 +135,7 @@ public final class Pacer {
      * Lets in what was submitted before the speed is chosen: who sent it may be who makes haste
      * needed. While time stands still, what it brings about waits with the rest.
      */
-    private void letIn() {
+    public void letIn() {
         simulation.inbox().drain();
         while (simulation.inbox().isDrained()) {
             simulation.step();

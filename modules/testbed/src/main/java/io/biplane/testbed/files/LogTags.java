@@ -6,11 +6,12 @@ import io.biplane.testbed.cluster.SimCluster;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -22,13 +23,14 @@ import java.util.stream.Stream;
 final class LogTags {
     private static final String SYSTEM = "T1,system";
 
-    private final List<SimCluster> clusters = new ArrayList<>();
+    /** Names only, so that the cluster that a rewind has replaced can be collected. */
+    private final Set<String> nodes = new TreeSet<>();
 
     /** By host, and by both the name and the id of each virtual cluster that had a server there. */
     private final Map<String, Map<String, String>> known = new TreeMap<>();
 
     void watch(SimCluster cluster) {
-        clusters.add(cluster);
+        cluster.machines().forEach(machine -> nodes.add(machine.name()));
         cluster.simulation().trace().onRareMeasurement((host, measurement) -> {
             if (measurement instanceof ServerMeasurement.Starting server && cluster.has(host)) {
                 Map<String, String> ofHost = known.computeIfAbsent(host, any -> new TreeMap<>());
@@ -41,7 +43,7 @@ final class LogTags {
 
     /** @param fields of a state change, which may name a virtual cluster */
     String of(String host, List<StateChange.Field> fields) {
-        if (clusters.stream().noneMatch(cluster -> cluster.has(host))) {
+        if (!nodes.contains(host)) {
             return host;
         }
         Map<String, String> ofHost = known.getOrDefault(host, Collections.emptyMap());

@@ -97,6 +97,16 @@ public final class NodeLogs implements AutoCloseable {
         OF_THREAD.set(this);
     }
 
+    /** Ignores what is logged on the calling thread, until {@link #followThread}. */
+    public void leaveThread() {
+        OF_THREAD.remove();
+    }
+
+    /** A line of the simulator's own. */
+    public void note(long simulationNanos, String host, String text) {
+        line(host, simulationNanos, "I", "", text);
+    }
+
     /** A change of state, as a line. */
     public void change(long simulationNanos, String host, StateChange change) {
         StringBuilder text = new StringBuilder(change.kind());

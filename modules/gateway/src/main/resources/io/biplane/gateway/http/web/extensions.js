@@ -1,1 +1,2 @@
 // Imports the modules that add panels through slots.js.
+import './rewind.js';
