@@ -61,6 +61,7 @@ public final class LoadChecks {
                     CLUSTER_ISOLATION,
                     EFFECTIVE_SETTINGS,
                     ZONES_OBEYED,
+                    INDEXES_EQUAL,
                     RESTORES_EQUAL,
                     STANDBY_EQUAL,
                     VERSION_ORDER ->

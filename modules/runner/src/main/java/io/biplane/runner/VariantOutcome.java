@@ -44,6 +44,7 @@ import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
 import io.biplane.testbed.result.Tick;
+import io.biplane.testbed.schema.IndexCheck;
 import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.Phases;
 
@@ -426,6 +427,11 @@ final class VariantOutcome {
                 WatchedChecks.watched(world.clusters().isolation().checkCount());
             case EFFECTIVE_SETTINGS -> effectiveSettings(world);
             case VERSION_ORDER -> versionOrder(world);
+            case INDEXES_EQUAL ->
+                WatchedChecks.ofEach(
+                        clusters,
+                        cluster -> IndexCheck.of(
+                                cluster, sinceZero(world.simulation().nowNanos())));
             case RESTORES_EQUAL -> world.restores().orElseThrow().finding(this::sinceZero);
             case STANDBY_EQUAL -> seen.streams().standbyEqual();
             case NO_LOST_WRITES ->

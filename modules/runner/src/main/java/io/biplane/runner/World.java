@@ -431,7 +431,7 @@ final class World {
     /** The node that runs the newest job of a type, or the ingestion job of a stream. */
     Optional<String> coordinator(String job) {
         return Target.Coordinator.JOB_TYPES.contains(job)
-                ? jobs.coordinator(job.toUpperCase(Locale.ROOT))
+                ? jobs.coordinator(job.toUpperCase(Locale.ROOT).replace('-', ' '))
                 : streams.watch().leg(job).flatMap(leg -> jobs.coordinator(leg.job()));
     }
 

@@ -96,6 +96,7 @@ record Property(String group, String name, Pattern failure) {
             case RAFT_SAFETY,
                     VERSION_ORDER,
                     ZONES_OBEYED,
+                    INDEXES_EQUAL,
                     RESTORES_EQUAL,
                     STANDBY_EQUAL,
                     NO_LOST_WRITES,

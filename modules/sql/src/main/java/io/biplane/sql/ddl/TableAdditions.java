@@ -247,8 +247,9 @@ final class TableAdditions {
                 .map(IndexDescriptor::id)
                 .filter(id -> id >= before.nextIndexId())
                 .toList();
-        Optional<OtherKey> otherKey = primaryKey.map(
-                key -> new OtherKey(ids.get(ids.size() - 1), ids.subList(0, ids.size() - 1)));
+        Optional<OtherKey> otherKey = primaryKey.map(key -> new OtherKey(
+                draft.nextIndexId(),
+                ids.stream().filter(id -> id != draft.nextIndexId()).toList()));
         boolean hasElements = !ids.isEmpty() || table.nextColumnId() > before.nextColumnId();
         return table.toBuilder()
                 .columns(table.columns().stream()
@@ -292,10 +293,12 @@ final class TableAdditions {
             IndexDefinitions.checkNameFree(draft, name, key.position());
         }
         key.name().ifPresent(given -> ConstraintDefinitions.checkNameFree(draft, given));
-        TableDescriptor table = draft;
+        // It precedes the copies, so that a duplicate key is reported under its name.
+        TableDescriptor table =
+                draft.with(ChangePhases.wholeRows(draft, draft.nextIndexId(), name, ordinals));
         for (IndexDescriptor index : before.indexes()) {
             table = table.with(index.withId(table.nextIndexId()));
         }
-        return table.with(ChangePhases.wholeRows(table, table.nextIndexId(), name, ordinals));
+        return table;
     }
 }

@@ -126,7 +126,7 @@ final class TableEditor {
         } else if (action instanceof TableChange.RenameConstraint rename) {
             renameConstraint(rename.constraint(), rename.name());
         } else {
-            throw InvariantViolation.noCase(action);
+            throw new InvariantViolation("an addition needs a pending change: " + action);
         }
     }
 

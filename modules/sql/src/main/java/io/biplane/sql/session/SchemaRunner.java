@@ -143,7 +143,7 @@ final class SchemaRunner {
 
     private static boolean isReplacing(Statement.Schema statement, Buffered buffered) {
         return SchemaStatements.isReplacing(statement)
-                && !buffered.outcome().equals(new TableChanges.Done(false));
+                && (!(buffered.outcome() instanceof TableChanges.Done done) || done.isChanged());
     }
 
     /**

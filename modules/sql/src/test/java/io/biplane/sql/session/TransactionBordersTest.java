@@ -95,11 +95,13 @@ class TransactionBordersTest {
                 "CREATE TABLE IF NOT EXISTS u (k INT8 PRIMARY KEY); CREATE INDEX ON u (v, k)"
             })
     void indexes_of_a_table_that_others_know_do_not_change_in_one_step(String change) {
+        run(session, "SET autocommit_before_ddl = off");
         assertThat(run(session, "BEGIN; " + change)).contains(SqlState.FEATURE_NOT_SUPPORTED);
     }
 
     @Test
     void a_table_is_a_transactions_own_until_it_commits() {
+        run(session, "SET autocommit_before_ddl = off");
         assertThat(
                         run(
                                 session,
@@ -119,6 +121,7 @@ class TransactionBordersTest {
     @ParameterizedTest
     @ValueSource(strings = {"CREATE INDEX ON u (v, k)", "DROP INDEX by_v", "CREATE USER anna"})
     void what_runs_alone_may_follow_in_a_message_that_has_used_no_table(String alone) {
+        run(session, "SET autocommit_before_ddl = off");
         assertThat(runAsOneMessage("SELECT * FROM t; " + alone)).isPresent();
         assertThat(runAsOneMessage("SET TRANSACTION READ ONLY; " + alone)).isPresent();
         assertThat(runAsOneMessage("SET application_name = 'kept'; " + alone)).isEmpty();

@@ -103,7 +103,7 @@ final class StoredHistory {
                 .toList());
         for (TableDescriptor table : catalog.tables()) {
             String name = catalog.qualifiedName(table).database() + "." + table.name();
-            indexes.put(name, content(prefix, table, KeyEncoding.PRIMARY_INDEX_ID, at));
+            indexes.put(name, content(prefix, table, table.primaryIndexId(), at));
             table.indexes().stream()
                     .filter(IndexDescriptor::isReadable)
                     .forEach(index -> indexes.put(

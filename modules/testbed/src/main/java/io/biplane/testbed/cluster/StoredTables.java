@@ -84,12 +84,30 @@ public final class StoredTables {
 
     /** All versions of a span, from the most advanced running replica of each of its ranges. */
     public Stream<Version> versions(Span span) {
-        return cluster.ranges(span).stream().flatMap(range -> {
-            Span part = new Span(
-                    Collections.max(List.of(span.start(), range.span().start())),
-                    Collections.min(List.of(span.end(), range.span().end())));
-            return cluster.invariants().contents().versions(range, part).orElse(List.of()).stream();
-        });
+        return cluster.ranges(span).stream()
+                .flatMap(range -> cluster
+                        .invariants()
+                        .contents()
+                        .versions(range, overlap(span, range.span()))
+                        .orElse(List.of())
+                        .stream());
+    }
+
+    /** The newest values in a span of any number of ranges. */
+    public SortedMap<Key, byte[]> values(Span span) {
+        TreeMap<Key, byte[]> values = new TreeMap<>();
+        cluster.ranges(span)
+                .forEach(range -> cluster.invariants()
+                        .contents()
+                        .values(range, overlap(span, range.span()))
+                        .ifPresent(values::putAll));
+        return values;
+    }
+
+    private static Span overlap(Span one, Span other) {
+        return new Span(
+                Collections.max(List.of(one.start(), other.start())),
+                Collections.min(List.of(one.end(), other.end())));
     }
 
     /** The table that holds a key. */

@@ -18,6 +18,7 @@ final class ServerMeters {
     private static final List<String> JOB_TYPES = List.of(
             "BACKUP",
             "RESTORE",
+            "SCHEMA CHANGE",
             "SCHEMA CHANGE GC",
             "MIGRATION",
             INGESTION,

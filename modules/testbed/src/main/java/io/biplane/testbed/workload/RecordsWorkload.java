@@ -24,8 +24,6 @@ public final class RecordsWorkload implements Workload {
 
     private static final String UNIQUE_VIOLATION = "23505";
     private static final String UNDEFINED_TABLE = "42P01";
-    /** What Biplane answers to who makes an index of a table with rows. */
-    private static final String NOT_SUPPORTED = "0A000";
 
     private static final String INDEX = "by_label";
 
@@ -261,8 +259,8 @@ public final class RecordsWorkload implements Workload {
     }
 
     /**
-     * Likewise, statement by statement, and then its index: which cannot be made any more when
-     * somebody was quick to insert a row, or to drop the table again. It was replaced all the same.
+     * Likewise, statement by statement, and then its index: which fails if another client has
+     * dropped the table again. It was replaced all the same.
      */
     private ClientOperation replaceStepByStep() {
         Step.Statement index = new Step.Statement(
@@ -271,7 +269,6 @@ public final class RecordsWorkload implements Workload {
                 made -> DONE);
         return ClientOperation.oneByOne(
                         "ddl", STEP_BY_STEP, dropping(created(1, options.hasIndex ? index : DONE)))
-                .unless(NOT_SUPPORTED, "table")
                 .unless(UNDEFINED_TABLE, "table");
     }
 

@@ -234,9 +234,9 @@ class DescriptorLeasesTest {
         user.send("UPSERT INTO t VALUES (1, 'a')");
         test.runFor(0.01);
 
-        assertThat(changer.execute("CREATE INDEX by_v ON t (v)").error().map(SqlError::code))
-                .as("the table has a row by then")
-                .contains("0A000");
+        seconds(changer, "CREATE INDEX by_v ON t (v)");
+
+        assertThat(changer.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasToString("[[1]]");
     }
 
     @Test
@@ -294,9 +294,9 @@ class DescriptorLeasesTest {
             test.runUntil(() -> !test.cluster.node("n3").hasSqlServer("main"), 5);
         }
 
-        assertThat(changer.execute("CREATE INDEX by_v ON t (v)").error().map(SqlError::code))
-                .as("the table has a row by then")
-                .contains("0A000");
+        seconds(changer, "CREATE INDEX by_v ON t (v)");
+
+        assertThat(changer.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasToString("[[1]]");
     }
 
     @Test
@@ -375,8 +375,8 @@ class DescriptorLeasesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SELECT 1, ''", "'INSERT INTO t VALUES (1, ''a'')', 0A000"})
-    void when_twoMakeOneIndex_then_bothSayWhatBecomesOfIt(String meanwhile, String code) {
+    @ValueSource(strings = {"SELECT 1", "INSERT INTO t VALUES (1, 'a')"})
+    void when_twoMakeOneIndex_then_bothSucceed(String meanwhile) {
         String create = "CREATE UNIQUE INDEX IF NOT EXISTS by_v ON t (v)";
         TestClient second = on("n2", "c3");
         TestClient third = on("n2", "c4");
@@ -391,12 +391,12 @@ class DescriptorLeasesTest {
 
         assertThat(List.of(changer.replies.get(replies), second.replies.get(0)))
                 .extracting(reply -> reply.result().error().map(SqlError::code).orElse(""))
-                .containsOnly(code);
-        assertThat(reads(third)).isEqualTo(code.isEmpty());
+                .containsOnly("");
+        assertThat(reads(third)).isTrue();
     }
 
     @Test
-    void when_aHalfMadeIndexHasRows_then_whoAsksForItAgainIsRefusedAndLeavesIt() {
+    void when_theNodeOfAChangeRestarts_then_itsIndexIsFinished() {
         String create = "CREATE UNIQUE INDEX IF NOT EXISTS by_v ON t (v)";
         TestClient second = on("n2", "c3");
         ActiveFault stuck = stall("");
@@ -406,68 +406,29 @@ class DescriptorLeasesTest {
         stuck.end();
         test.cluster.node("n1").boot();
         test.runFor(15);
-        seconds(second, "INSERT INTO t VALUES (1, 'a')", "BEGIN");
+        seconds(second, "INSERT INTO t VALUES (1, 'a')");
 
-        assertThat(second.execute(create).error().map(SqlError::code)).contains("0A000");
-        seconds(second, "ROLLBACK");
-        assertThat(second.execute(create).error().map(SqlError::code)).contains("0A000");
+        assertThat(reads(second)).isTrue();
         assertThat(second.execute("INSERT INTO t VALUES (2, 'a')").error().map(SqlError::code))
                 .contains("23505");
 
         seconds(second, "DROP INDEX by_v", "INSERT INTO t VALUES (2, 'a')");
     }
 
-    /** The first drop sleeps through a version in which n3 reads the index, and n3 keeps that. */
+    /** The server on n3 is stuck with plans that read the index; it would miss the row. */
     @Test
-    void when_aLateDropMeetsTheFirstHalfOfAnother_then_itWaitsAgain() {
-        TestClient second = on("n2", "c3");
+    void when_aServerMayStillReadADroppedIndex_then_writersKeepIt() {
         TestClient writer = on("n2", "c4");
         seconds(changer, "CREATE INDEX by_v ON t (v)");
-        ActiveFault stuck = stall("");
-        changer.send("DROP INDEX by_v");
-        test.runFor(1);
-        ActiveFault late = test.cluster
-                .node("n1")
-                .host()
-                .begin(new HostFault.StalledActor("/user/virtual-clusters/main/session-1"));
-        stuck.end();
-        seconds(second, "CREATE INDEX IF NOT EXISTS by_v ON t (v)");
         assertThat(reads(user)).isTrue();
         stall("");
-        second.send("DROP INDEX by_v");
-        test.runFor(1);
-        late.end();
-        test.runFor(2);
-        seconds(writer, "INSERT INTO t VALUES (1, 'a')");
-
-        assertThat(user.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasSize(1);
-    }
-
-    /** The server on n1 is stuck from when it reads the index; it would miss the row. */
-    @Test
-    void when_anIndexIsFinishedAmidItsDrop_then_itIsKeptUntilNobodyReadsIt() {
-        TestClient dropper = on("n2", "c3");
-        TestClient writer = on("n2", "c4");
-        TestClient reader = on("n1", "c5");
-        test.cluster.node("n3").kill();
-        seconds(changer, "SET statement_timeout = '2s'");
-        changer.execute("CREATE INDEX by_v ON t (v)");
-        test.runFor(0.1);
-        dropper.send("DROP INDEX by_v");
-        test.runFor(34);
-        while (dropper.replies.isEmpty() && !reads(reader)) {
-            test.runFor(0.01);
-        }
-        test.runFor(0.01);
-        assertThat(reads(reader)).as("the two have met").isTrue();
-        test.cluster
-                .node("n1")
-                .host()
-                .begin(new HostFault.StalledActor("/user/virtual-clusters/main"));
+        changer.send("DROP INDEX by_v");
         test.runFor(3);
         seconds(writer, "INSERT INTO t VALUES (1, 'a')");
 
-        assertThat(reader.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasSize(1);
+        assertThat(reads(writer)).isFalse();
+        assertThat(reads(user)).isTrue();
+        assertThat(user.execute("SELECT k FROM t WHERE v = 'a'").rows()).hasSize(1);
     }
 
     @Test
@@ -476,7 +437,7 @@ class DescriptorLeasesTest {
         test.cluster.node("n2").host().begin(new HostFault.StalledActor("/user/kv-server"));
 
         assertThat(changer.execute("CREATE INDEX by_v ON t (v)").error().map(SqlError::code))
-                .contains("57014");
+                .contains("40003");
     }
 
     @Test

@@ -130,7 +130,8 @@ class DroppedDataTest {
                 "INSERT INTO t VALUES (1, 1)",
                 "SHOW JOBS WHEN COMPLETE " + ALL);
         assertThat(jobs("description, status"))
-                .containsExactly("[GC for DROP INDEX t@by_v, succeeded]");
+                .containsExactly(
+                        "[DROP INDEX by_v, succeeded]", "[GC for DROP INDEX t@by_v, succeeded]");
         assertThat(storedRows(test.cluster
                         .storedTables()
                         .named("main", "t")

@@ -74,7 +74,7 @@ class SchemaChangesTest {
     }
 
     @Test
-    void when_aTransactionMakesATableAndItsIndex_then_itCommitsUnlessItHasWrittenRows() {
+    void when_aTransactionMakesATableAndItsIndex_then_itCommits() {
         try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
             TestClient client = test.client("c1");
             client.connect("n1", "main");
@@ -89,11 +89,9 @@ class SchemaChangesTest {
             client.execute("BEGIN");
             client.execute("CREATE TABLE u (k INT8 PRIMARY KEY, v STRING)");
             client.execute("INSERT INTO u VALUES (1, 'a')");
-            assertThat(client.execute("CREATE INDEX ON u (v)")
-                            .error()
-                            .orElseThrow()
-                            .message())
-                    .contains("on a table with rows");
+            assertThat(client.execute("CREATE INDEX ON u (v)").error()).isEmpty();
+            assertThat(client.execute("COMMIT").error()).isEmpty();
+            assertThat(client.execute("SELECT k FROM u WHERE v = 'a'").rows()).hasSize(1);
         }
     }
 }

@@ -160,6 +160,7 @@ final class ExpectBinder {
                     CLUSTER_ISOLATION,
                     EFFECTIVE_SETTINGS,
                     ZONES_OBEYED,
+                    INDEXES_EQUAL,
                     RESTORES_EQUAL,
                     STANDBY_EQUAL,
                     VERSION_ORDER -> List.of(WorkloadSpec.Kind.values());
