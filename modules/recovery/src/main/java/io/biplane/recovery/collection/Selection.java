@@ -6,15 +6,20 @@ import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The objects of a catalog that the targets of a BACKUP or RESTORE name.
@@ -41,11 +46,21 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
             named.names().forEach(name -> addDatabase.accept(database(catalog, name)));
         } else if (targets instanceof BackupStatement.Tables named) {
             for (BackupStatement.TablePattern pattern : named.patterns()) {
-                if (pattern.isWildcard()) {
-                    addDatabase.accept(databaseOf(pattern.name(), catalog, current));
+                if (!pattern.isWildcard()) {
+                    addWithNeeds(table(pattern.name(), catalog, current), catalog, tables);
+                    continue;
+                }
+                DatabaseDescriptor database = databaseOf(pattern.name(), catalog, current);
+                String schema = TableNames.schema(catalog, current, Optional.of(pattern.name()))
+                        .name();
+                boolean isWhole = TableNames.isDatabaseAlone(
+                                catalog, current, pattern.name().parts())
+                        || catalog.objects(database.id(), ObjectType.SCHEMA).isEmpty();
+                if (isWhole) {
+                    addDatabase.accept(database);
                 } else {
-                    TableDescriptor table = table(pattern.name(), catalog, current);
-                    tables.put(table.id(), table);
+                    catalog.tables(database.id(), schema)
+                            .forEach(table -> addWithNeeds(table, catalog, tables));
                 }
             }
         } else if (targets instanceof BackupStatement.OwnCluster
@@ -57,6 +72,19 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
             throw InvariantViolation.noCase(targets);
         }
         return new Selection(List.copyOf(databases.values()), List.copyOf(tables.values()));
+    }
+
+    /** A table brings its schema, types and sequences. A view does not bring its tables. */
+    private static void addWithNeeds(
+            TableDescriptor object, CatalogSnapshot catalog, Map<Long, TableDescriptor> into) {
+        if (into.putIfAbsent(object.id(), object) == null) {
+            Stream.concat(
+                            ObjectLinks.needs(catalog, object).stream(),
+                            ObjectLinks.ownedBy(catalog, object).stream())
+                    .filter(needed -> needed.info().type() != ObjectType.TABLE
+                            && needed.info().type() != ObjectType.VIEW)
+                    .forEach(needed -> addWithNeeds(needed, catalog, into));
+        }
     }
 
     private static DatabaseDescriptor database(CatalogSnapshot catalog, Query.Name name) {
@@ -82,7 +110,7 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
 
     private static TableDescriptor table(
             Query.TableName name, CatalogSnapshot catalog, String current) {
-        TableDescriptor table = TableNames.resolve(catalog, current, name);
+        TableDescriptor table = TableNames.resolve(catalog, SearchPath.of(current), name);
         if (table.isSystem()) {
             throw notStored(name);
         }

@@ -4,7 +4,9 @@ import io.biplane.base.id.TenantId;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.format.Metadata;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.CatalogImport;
@@ -12,9 +14,11 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.DatabaseAccess;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -60,7 +64,10 @@ final class Publisher {
             plan.databases().values().forEach(name -> checkAbsent(target, name));
         } else {
             TreeSet<String> names = new TreeSet<>();
-            tables().forEach(table -> checkTable(target, nameOf(table), names));
+            Map<Long, TableDescriptor> existing = existing(target);
+            tables().stream()
+                    .filter(table -> !existing.containsKey(table.id()))
+                    .forEach(table -> checkTable(target, nameOf(table), names));
         }
         CatalogImport.checkRoom(
                 target, newDatabases(target).size(), plan.tables().size());
@@ -109,7 +116,7 @@ final class Publisher {
                     .toException();
         }
         if (target.table(name).isPresent()
-                || !taken.add(database.get().id() + "." + name.table())) {
+                || !taken.add(database.get().id() + "." + name.schema() + "." + name.table())) {
             throw SqlError.of(
                             SqlState.DUPLICATE_TABLE,
                             "relation \"" + name.table() + "\" already exists")
@@ -131,7 +138,10 @@ final class Publisher {
                         .flatMap(mayBeLeased ->
                                 mayBeLeased ? awaitLeases.get() : Promise.ready(true))
                         .flatMap(free -> catalogs.createDatabases(
-                                transaction, newDatabases(target), this::accessOf))
+                                transaction,
+                                newDatabases(target),
+                                this::accessOf,
+                                this::commentsOf))
                         .flatMap(created -> publish(transaction, target, created, firstTableId)));
     }
 
@@ -147,7 +157,13 @@ final class Publisher {
         plan.databases()
                 .forEach((id, name) ->
                         ids.put(id, Objects.requireNonNull(databases.get(name)).id()));
-        for (TableDescriptor table : tables()) {
+        Map<Long, TableDescriptor> existing = existing(target);
+        for (TableDescriptor original : tables()) {
+            if (existing.containsKey(original.id())) {
+                continue;
+            }
+            TableDescriptor table = RestoredObjects.rewrite(
+                    original, ids, existing, nameOf(original).database());
             DatabaseAccess access = Objects.requireNonNull(
                             databases.get(nameOf(table).database()))
                     .access();
@@ -155,9 +171,7 @@ final class Publisher {
                     transaction,
                     nameOf(table),
                     RestoredKeys.rewrite(
-                            plan.unit().isCluster()
-                                    ? table
-                                    : table.with(access.ofNewTable(user), 1),
+                            plan.unit().isCluster() ? table : table.with(aclOf(table, access), 1),
                             ids),
                     Objects.requireNonNull(ids.get(table.id())),
                     Objects.requireNonNull(ids.get(table.databaseId())));
@@ -169,7 +183,11 @@ final class Publisher {
             if (metadata.catalog().database(database.name()).isEmpty()) {
                 catalogs.dropEmptyDatabase(transaction, database);
             } else {
-                catalogs.setAccess(transaction, database, accessOf(database.name()));
+                catalogs.setAccess(
+                        transaction,
+                        database,
+                        accessOf(database.name()),
+                        commentsOf(database.name()));
             }
         }
         return new SystemRows(metadata, source, plan.target()).replace(transaction, ids);
@@ -183,6 +201,34 @@ final class Publisher {
         return plan.unit().isCluster()
                 ? metadata.catalog().database(database).orElseThrow().access()
                 : DatabaseAccess.of(user);
+    }
+
+    private Acl aclOf(TableDescriptor object, DatabaseAccess access) {
+        ObjectType type = object.info().type();
+        return type == ObjectType.TABLE || type == ObjectType.VIEW
+                ? access.ofNewTable(user, !nameOf(object).isInCreatedSchema())
+                : Acl.of(user);
+    }
+
+    /** @param database its name after the restore */
+    private Comments commentsOf(String database) {
+        return plan.databases().entrySet().stream()
+                .filter(entry -> entry.getValue().equals(database))
+                .flatMap(entry -> metadata.catalog().database(entry.getKey()).stream())
+                .map(DatabaseDescriptor::comments)
+                .findFirst()
+                .orElse(Comments.NONE);
+    }
+
+    /** The target's objects that stand for restored ones, by the ids in the backup. */
+    private Map<Long, TableDescriptor> existing(CatalogSnapshot target) {
+        TreeMap<Long, TableDescriptor> existing = new TreeMap<>();
+        for (TableDescriptor table : tables()) {
+            target.table(nameOf(table))
+                    .filter(found -> RestoredObjects.standsFor(found, table))
+                    .ifPresent(found -> existing.put(table.id(), found));
+        }
+        return existing;
     }
 
     private List<String> newDatabases(CatalogSnapshot target) {
@@ -201,6 +247,8 @@ final class Publisher {
 
     private QualifiedName nameOf(TableDescriptor table) {
         return new QualifiedName(
-                Objects.requireNonNull(plan.databases().get(table.databaseId())), table.name());
+                Objects.requireNonNull(plan.databases().get(table.databaseId())),
+                table.info().schema(),
+                table.name());
     }
 }

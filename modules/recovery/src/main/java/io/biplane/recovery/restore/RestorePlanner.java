@@ -96,6 +96,7 @@ public final class RestorePlanner {
                 point,
                 select(metadata.catalog(), coverage, database),
                 metadata.catalog());
+        RestoredObjects.checkComplete(metadata.catalog(), plan.tables());
         if (!statement.skipsMissingForeignKeys()) {
             RestoredKeys.checkComplete(metadata.catalog(), plan.tables());
         }

@@ -9,6 +9,7 @@ import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.session.SystemTime;
@@ -76,24 +77,36 @@ final class BackupListing {
         for (DatabaseDescriptor database : catalog.databases()) {
             Collection<TableDescriptor> tables = catalog.tables(database.id());
             if (manifest.coverage().isComplete(database.id()) || !tables.isEmpty()) {
-                rows.add(row(manifest, Optional.empty(), database.name(), Optional.empty()));
+                rows.add(row(
+                        manifest, Optional.empty(), database.name(), "database", Optional.empty()));
             }
             for (TableDescriptor table : tables) {
                 Counts counts = byTable.getOrDefault(table.id(), Counts.ZERO);
                 rows.add(row(
-                        manifest, Optional.of(database.name()), table.name(), Optional.of(counts)));
+                        manifest,
+                        Optional.of(catalog.qualifiedName(table)),
+                        table.name(),
+                        table.info().type().word(),
+                        Optional.of(counts)));
             }
         }
     }
 
-    /** @param parent the database of a table; absent for a database, as its counts are */
+    /** @param parent the full name of an object; absent for a database, as its counts are */
     private static Object[] row(
-            Manifest manifest, Optional<String> parent, String name, Optional<Counts> counts) {
+            Manifest manifest,
+            Optional<QualifiedName> parent,
+            String name,
+            String type,
+            Optional<Counts> counts) {
         return new Object[] {
-            parent.isPresent() ? parent.get() : Null.NULL,
-            parent.isPresent() ? "public" : Null.NULL,
+            parent.<Object>map(QualifiedName::database).orElse(Null.NULL),
+            parent.map(QualifiedName::schema)
+                    .filter(schema -> !schema.isEmpty())
+                    .<Object>map(schema -> schema)
+                    .orElse(Null.NULL),
             name,
-            parent.isPresent() ? "table" : "database",
+            type,
             manifest.isFull() ? "full" : "incremental",
             manifest.isFull() ? Null.NULL : SystemTime.timestamp(manifest.start()),
             SystemTime.timestamp(manifest.end()),

@@ -19,6 +19,7 @@ statement
     | insert
     | update
     | delete
+    | objectStatement
     | createTable
     | dropTable
     | createIndex
@@ -92,7 +93,7 @@ selectItem
 
 queryWord : CLOSE | CURSOR | DECLARE | EXCLUDE | FOLLOWING | MOVE | PRECEDING ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | alterWord | queryWord | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | alterWord | objectWord | queryWord | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -202,7 +203,7 @@ columnConstraint
     ;
 
 /** ALWAYS and STORED are matched as names. */
-identity : GENERATED (BY DEFAULT | always=name) AS (IDENTITY | LPAREN expr RPAREN stored=name) ;
+identity : GENERATED (BY DEFAULT | always=name) AS (IDENTITY (LPAREN sequenceOption+ RPAREN)? | LPAREN expr RPAREN stored=name) ;
 
 tableConstraint
     : (CONSTRAINT name)?
@@ -264,10 +265,39 @@ dropTable : DROP TABLE (IF EXISTS)? tableName (COMMA tableName)* (CASCADE | REST
 
 showTables
     : SHOW TABLES (FROM tableName)?
-    | SHOW CREATE TABLE? tableName
+    | SHOW CREATE (TABLE | SEQUENCE | VIEW)? tableName
     | SHOW COLUMNS FROM tableName
     | SHOW CONSTRAINTS FROM tableName
     ;
+
+/** REPLACE, DATA, VALUE, BEFORE, AFTER, AUTHORIZATION and the options of sequences are matched as names. */
+objectStatement
+    : CREATE SEQUENCE (IF NOT EXISTS)? tableName sequenceOption*                                   # createSequence
+    | ALTER kind=(SEQUENCE | VIEW) (IF EXISTS)? tableName RENAME TO name                           # renameObject
+    | ALTER SEQUENCE (IF EXISTS)? tableName sequenceOption+                                        # alterSequence
+    | CREATE (OR replace=name)? VIEW (IF NOT EXISTS)? tableName aliasColumns? AS select            # createView
+    | CREATE TABLE (IF NOT EXISTS)? tableName aliasColumns? AS select (WITH NO? data=name)?        # createTableAs
+    | CREATE TYPE (IF NOT EXISTS)? tableName AS
+      (ENUM LPAREN (string (COMMA string)*)? RPAREN | name? LPAREN ~SEMICOLON*)                    # createType
+    | ALTER TYPE tableName
+      (ADD word=name (IF NOT EXISTS)? label=string (side=name neighbor=string)? | RENAME ~SEMICOLON*) # alterType
+    | CREATE SCHEMA (IF NOT EXISTS)? (tableName | tableName? word=name owner=name)                 # createSchema
+    | DROP kind=(SEQUENCE | VIEW | TYPE | SCHEMA) (IF EXISTS)? tableName (COMMA tableName)*
+      (CASCADE | RESTRICT)?                                                                        # dropObjects
+    | COMMENT ON
+      (kind=CONSTRAINT part=name ON tableName | kind=INDEX tableName AT_SIGN part=name | kind=~CONSTRAINT tableName)
+      IS (string | NULL)                                                                           # commentOn
+    | SHOW kind=(ENUMS | SCHEMAS | SEQUENCES) (FROM name)?                                         # showObjects
+    ;
+
+sequenceOption
+    : AS typeName
+    | OWNED BY tableName
+    | NO word=name
+    | word=name (BY | WITH)? ((PLUS | MINUS)? INTEGER)?
+    ;
+
+objectWord : COMMENT | ENUM | ENUMS | SCHEMAS | SEQUENCE | SEQUENCES | VIEW ;
 
 databaseStatement
     : CREATE DATABASE (IF NOT EXISTS)? name WITH? databaseOption*
@@ -525,7 +555,7 @@ objectGrant
 
 grantTarget
     : DATABASE name (COMMA name)*
-    | (ALL TABLES IN)? SCHEMA tableName (COMMA tableName)*
+    | ((ALL (TABLES | SEQUENCES) IN)? SCHEMA | SEQUENCE) tableName (COMMA tableName)*
     | TABLE? tablePattern (COMMA tablePattern)*
     ;
 
@@ -538,7 +568,7 @@ defaultPrivileges
 defaultScope : (FOR ((ROLE | USER) members | ALL ROLES))? (IN SCHEMA tableName)? ;
 
 ownerChange
-    : ALTER ((TABLE | SCHEMA) tableName | DATABASE database=name) OWNER TO owner=name
+    : ALTER ((TABLE | SCHEMA | SEQUENCE | TYPE | VIEW) tableName | DATABASE database=name) OWNER TO owner=name
     | REASSIGN OWNED BY members TO owner=name
     ;
 
@@ -706,7 +736,7 @@ nonReserved
     | constraintWord
     | alterWord
     | BACKUP | BACKUPS | RESTORE
-    | jobWord | statusWord | replicationWord
+    | jobWord | statusWord | replicationWord | objectWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
     | functionWord
     | grantWord
@@ -722,6 +752,7 @@ DATABASE : 'database' ; DATABASES : 'databases' ; USE : 'use' ;
 CONSTRAINTS : 'constraints' ; DEFERRABLE : 'deferrable' ; FOREIGN : 'foreign' ; GENERATED : 'generated' ; IDENTITY : 'identity' ; INITIALLY : 'initially' ;
 ADD : 'add' ; COLUMN : 'column' ; CONCURRENTLY : 'concurrently' ; TRUNCATE : 'truncate' ; TYPE : 'type' ; VALIDATE : 'validate' ;
 OVERRIDING : 'overriding' ; MATCH_WORD : 'match' ; NO : 'no' ;
+COMMENT : 'comment' ; ENUM : 'enum' ; ENUMS : 'enums' ; SCHEMAS : 'schemas' ; SEQUENCE : 'sequence' ; SEQUENCES : 'sequences' ; VIEW : 'view' ;
 BACKUP : 'backup' ; BACKUPS : 'backups' ; RESTORE : 'restore' ;
 GRANT : 'grant' ; LOGIN : 'login' ; NOLOGIN : 'nologin' ; PASSWORD : 'password' ; REVOKE : 'revoke' ;
 CAPABILITIES : 'capabilities' ; CAPABILITY : 'capability' ;

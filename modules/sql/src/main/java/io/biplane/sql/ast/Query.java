@@ -117,6 +117,11 @@ public final class Query {
         public String table() {
             return parts.get(parts.size() - 1);
         }
+
+        /** All parts but the last. */
+        public TableName qualifier() {
+            return new TableName(parts.subList(0, parts.size() - 1), position);
+        }
     }
 
     public record Name(String text, int position) {}

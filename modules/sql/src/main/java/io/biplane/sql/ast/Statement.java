@@ -149,6 +149,7 @@ public sealed interface Statement
                     ShowDatabases,
                     ShowCreateTable,
                     ShowColumns,
+                    ObjectStatement,
                     ShowConstraints,
                     PrivilegeStatement {}
 
@@ -218,7 +219,7 @@ public sealed interface Statement
             Optional<Identity> identity) {}
 
     /** {@code GENERATED ALWAYS | BY DEFAULT AS IDENTITY}. */
-    record Identity(boolean isAlways, int position) {}
+    record Identity(boolean isAlways, List<ObjectStatement.SequenceOption> options, int position) {}
 
     record DropTable(boolean isIfExists, List<TableName> names, boolean isCascade)
             implements Schema {}

@@ -43,6 +43,7 @@ final class AssignmentBinder {
         for (Statement.Assignment assignment : assignments) {
             if (assignment.columns().size() == 1) {
                 int ordinal = ordinal(assignment.columns().get(0));
+                IdentityColumns.checkUpdate(table, table.column(ordinal), assignment.value());
                 sets.add(new BoundStatement.Set(
                         ordinal,
                         new ChangeBinder(context)
@@ -74,6 +75,7 @@ final class AssignmentBinder {
                 Optional.empty());
         for (int i = 0; i < columns.size(); i++) {
             int ordinal = ordinal(columns.get(i));
+            IdentityColumns.checkUpdate(table, table.column(ordinal), subquery);
             BoundStatement.Output output = query.outputs().get(i);
             Scalar value = new Scalar.Column(width++, output.type(), output.name());
             sets.add(new BoundStatement.Set(

@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -18,20 +19,35 @@ import io.biplane.sql.scalar.SessionNeed;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.typing.Parameters;
+import io.biplane.sql.typing.UserTypes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Binds statements against a catalog snapshot. */
 public final class Binder {
     /**
      * What binding found.
      *
-     * @param tables the tables the statement refers to; a system table if it asks its session
+     * @param named the tables the statement refers to; a system table if it asks its session
      * @param parameterTypes of {@code $1} …
      */
     public record Result(
-            BoundStatement statement, List<TableDescriptor> tables, List<SqlType> parameterTypes) {}
+            BoundStatement statement,
+            List<TableDescriptor> named,
+            ObjectUses objects,
+            List<SqlType> parameterTypes) {
+        /** All descriptors that it depends on. */
+        public List<TableDescriptor> tables() {
+            return objects.indirect().isEmpty()
+                    ? named
+                    : Stream.concat(
+                                    named.stream(),
+                                    objects.indirect().stream().map(ObjectUses.Indirect::object))
+                            .toList();
+        }
+    }
 
     private Binder() {}
 
@@ -50,19 +66,23 @@ public final class Binder {
         return bind(
                 statement,
                 catalog,
-                DatabaseDescriptor.DEFAULT.name(),
+                SearchPath.of(DatabaseDescriptor.DEFAULT.name()),
                 new Parameters(parameterCount, declared));
     }
 
-    /** The same in {@code database}, with {@code parameters}, none of which is settled yet. */
+    /** The same by {@code path}, with {@code parameters}, none of which is settled yet. */
     public static Result bind(
             Statement.Plannable statement,
             CatalogSnapshot catalog,
-            String database,
+            SearchPath path,
             Parameters parameters) {
-        BindingContext context = BindingContext.of(catalog, database, parameters);
+        BindingContext context = BindingContext.of(catalog, path, parameters);
         BoundStatement bound = bind(statement, context);
-        return new Result(bound, tables(context, parameters.need()), parameters.settled());
+        return new Result(
+                bound,
+                tables(context, parameters.need()),
+                context.names().uses(),
+                parameters.settled());
     }
 
     /** A question to the session counts as a look into a system table. */
@@ -165,7 +185,12 @@ public final class Binder {
 
     /** An expression without columns and placeholders as a value of {@code type}; for EXECUTE. */
     public static Scalar constant(Expr expr, SqlType type, TextSettings settings) {
+        if (type.kind().isUserDefined() && expr instanceof Expr.StringLiteral literal) {
+            // The plan parses it: the enum may have more labels by now.
+            return new Scalar.Constant(literal.value(), SqlType.STRING);
+        }
         Parameters none = new Parameters(0, List.of(), settings);
+        none.useTypes(UserTypes.among(List.of(type)));
         ExprBinder exprs =
                 new ExprBinder(Scope.EMPTY, none, AggregateCollector.none("EXECUTE parameters"));
         Scalar bound = exprs.bind(expr);

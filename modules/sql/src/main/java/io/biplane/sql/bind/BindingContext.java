@@ -4,6 +4,7 @@ import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -46,13 +47,16 @@ final class BindingContext {
     /** Of the whole statement: the tables found so far and the last id of a common table. */
     private static final class Shared {
         private final CatalogSnapshot catalog;
-        private final String database;
+        private final SearchPath path;
+        private final NameLookup names;
         private final Parameters parameters;
         private final List<TableDescriptor> tables = new ArrayList<>();
         private int lastId;
 
-        Shared(CatalogSnapshot catalog, String database, Parameters parameters) {
-            this.database = database;
+        Shared(CatalogSnapshot catalog, SearchPath path, Parameters parameters) {
+            this.path = path;
+            this.names = new NameLookup(catalog, path);
+            parameters.useTypes(names);
             this.catalog = catalog;
             this.parameters = parameters;
         }
@@ -71,9 +75,9 @@ final class BindingContext {
         this.depth = depth;
     }
 
-    static BindingContext of(CatalogSnapshot catalog, String database, Parameters parameters) {
+    static BindingContext of(CatalogSnapshot catalog, SearchPath path, Parameters parameters) {
         return new BindingContext(
-                new Shared(catalog, database, parameters), Optional.empty(), List.of(), 0);
+                new Shared(catalog, path, parameters), Optional.empty(), List.of(), 0);
     }
 
     CatalogSnapshot catalog() {
@@ -86,7 +90,7 @@ final class BindingContext {
 
     /** The index that a range statement names; the plan depends on its table. */
     IndexNames.Resolved index(RangeStatement.Relation relation) {
-        IndexNames.Resolved index = IndexNames.resolve(shared.catalog, shared.database, relation);
+        IndexNames.Resolved index = IndexNames.resolve(shared.catalog, shared.path, relation);
         shared.tables.add(index.table());
         return index;
     }
@@ -157,10 +161,13 @@ final class BindingContext {
         return Optional.empty();
     }
 
-    /** The database and the schema of the table {@code name}. */
-    List<String> path(TableName name) {
-        TableNames.Schema schema = TableNames.schemaOf(name, shared.database);
-        return List.of(schema.database(), schema.name());
+    NameLookup names() {
+        return shared.names;
+    }
+
+    /** For the query of a view, which sees nothing of the query around it. */
+    BindingContext apart(int position) {
+        return new BindingContext(shared, Optional.empty(), List.of(), depth).deeper(position);
     }
 
     /** The stored table {@code name} means; 42P01 if there is none. */
@@ -171,8 +178,10 @@ final class BindingContext {
                     "more than " + TABLES_MAX + " tables in one statement",
                     name.position());
         }
-        TableDescriptor table = TableNames.resolve(shared.catalog, shared.database, name);
-        shared.tables.add(table);
+        TableDescriptor table = shared.names.relation(name);
+        if (!shared.names.isInView()) {
+            shared.tables.add(table);
+        }
         return table;
     }
 }

@@ -20,6 +20,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.typing.Coercion;
 import io.biplane.sql.typing.Parameters;
+import io.biplane.sql.typing.UserTypes;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ final class ChangeBinder {
                 && select.select().body() instanceof Query.Values values
                 && select.select()
                         .equals(new Statement.Select(List.of(), values, Query.Ordering.NONE))) {
-            source = values(values, table, given, insert.columns());
+            source = values(values, table, given, insert);
         } else if (insert.source() instanceof Statement.FromSelect select) {
             source = fromSelect(select.select(), table, given, insert);
         } else {
@@ -122,15 +123,26 @@ final class ChangeBinder {
     }
 
     private Rel values(
-            Query.Values values, TableDescriptor table, List<Integer> given, List<Name> columns) {
+            Query.Values values,
+            TableDescriptor table,
+            List<Integer> given,
+            Statement.Insert insert) {
         ExprBinder exprs = new ExprBinder(Scope.EMPTY, context, AggregateCollector.none("VALUES"));
         ValuesBinder.checkWidth(values.rows());
         List<List<Scalar>> rows = new ArrayList<>(values.rows().size());
         for (List<Expr> row : values.rows()) {
-            checkWidth(row, given, columns);
+            checkWidth(row, given, insert.columns());
             List<Scalar> bound = new ArrayList<>(row.size());
             for (int i = 0; i < row.size(); i++) {
-                bound.add(value(exprs, row.get(i), table.column(given.get(i))));
+                Expr expr = row.get(i);
+                ColumnDescriptor column = table.column(given.get(i));
+                Scalar value = value(exprs, expr, column);
+                bound.add(
+                        expr instanceof Expr.Default
+                                        || IdentityColumns.takesValue(
+                                                table, column, insert.overriding(), expr.position())
+                                ? value
+                                : defaultValue(column));
             }
             rows.add(row(table, given.subList(0, row.size()), bound));
         }
@@ -187,7 +199,11 @@ final class ChangeBinder {
     static Scalar bindDefault(Expr expr, ColumnDescriptor column, Parameters parameters) {
         ExprBinder exprs = new ExprBinder(
                 Scope.EMPTY, parameters, AggregateCollector.none("DEFAULT expressions"));
-        return exprs.coercion().assign(exprs.bind(expr), column, expr.position());
+        UserTypes ofStatement = parameters.userTypes();
+        parameters.useTypes(UserTypes.among(List.of(column.type())));
+        Scalar value = exprs.bind(expr);
+        parameters.useTypes(ofStatement);
+        return exprs.coercion().assign(value, column, expr.position());
     }
 
     private Rel fromSelect(
@@ -211,8 +227,12 @@ final class ChangeBinder {
         for (int i = 0; i < width; i++) {
             Output output = bound.outputs().get(i);
             Scalar column = new Scalar.Column(i, output.type(), output.name());
-            values.add(coercion.assign(
-                    column, table.column(given.get(i)), insert.table().position()));
+            ColumnDescriptor target = table.column(given.get(i));
+            int position = insert.table().position();
+            values.add(
+                    IdentityColumns.takesValue(table, target, insert.overriding(), position)
+                            ? coercion.assign(column, target, position)
+                            : defaultValue(target));
         }
         return new Rel.Project(bound.rel(), row(table, given.subList(0, width), values));
     }

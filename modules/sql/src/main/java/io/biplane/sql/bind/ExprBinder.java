@@ -23,11 +23,13 @@ import io.biplane.sql.typing.ArrayForms;
 import io.biplane.sql.typing.Coercion;
 import io.biplane.sql.typing.Parameters;
 import io.biplane.sql.typing.TypeNames;
+import io.biplane.sql.typing.UserTypes;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Binds expressions in one scope. Its only own state is the current depth. */
 final class ExprBinder {
@@ -376,17 +378,26 @@ final class ExprBinder {
         depth -= chain.size();
         for (Expr.Cast link : chain) {
             value = Coercion.fold(coercion.cast(
-                    value,
-                    TypeNames.resolve(link.type()),
-                    link.operand().position(),
-                    link.position()));
+                    value, type(link.type()), link.operand().position(), link.position()));
         }
         return value;
     }
 
+    /** A CHECK or an index predicate has no catalog, and finds the enums of its table's columns. */
+    private SqlType type(Expr.TypeName name) {
+        return TypeNames.resolve(
+                name,
+                text -> parameters.userTypes() == UserTypes.NONE
+                        ? UserTypes.among(IntStream.range(0, scope.width())
+                                        .mapToObj(i -> scope.column(i).type())
+                                        .toList())
+                                .find(text)
+                        : parameters.userTypes().find(text));
+    }
+
     /** An empty array takes the type it is cast to. */
-    private static Scalar emptyArray(Expr.ArrayLiteral array, Expr.Cast cast) {
-        SqlType target = TypeNames.resolve(cast.type());
+    private Scalar emptyArray(Expr.ArrayLiteral array, Expr.Cast cast) {
+        SqlType target = type(cast.type());
         if (target.kind().element().isEmpty()) {
             throw ArrayForms.emptyLiteral(array.position());
         }

@@ -3,8 +3,12 @@ package io.biplane.sql.bind;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
+import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Scalar;
@@ -95,7 +99,7 @@ final class FromBinder {
         Query.Table table = (Query.Table) source;
         Optional<BindingContext.CommonTable> common = context.commonTable(table.name());
         if (common.isEmpty()) {
-            return table(table.name(), table.alias());
+            return relation(context.table(table.name()), table.name(), table.alias());
         }
         List<SqlType> types = common.get().outputs().stream().map(Output::type).toList();
         Bound bound = named(
@@ -106,13 +110,36 @@ final class FromBinder {
         return new Bound(bound.rel(), bound.scope().within(context.frame()));
     }
 
-    /** One stored table under its alias; 42P01 if there is none of that name. */
+    /** The table that a statement changes, under its alias; 42P01 if there is none of that name. */
     Bound table(Query.TableName name, Optional<Query.Alias> alias) {
         TableDescriptor table = context.table(name);
+        if (table.info().view().isPresent()) {
+            throw Unsupported.VIEW_CHANGE.at(name.position(), table.name()).toException();
+        }
+        return relation(table, name, alias);
+    }
+
+    private Bound relation(
+            TableDescriptor table, Query.TableName name, Optional<Query.Alias> alias) {
+        TableDescriptor seen = context.names()
+                .asSeen(name, table.info().view().isPresent() ? Views.keyless(table) : table);
         Scope scope = alias.isPresent()
-                ? Scope.of(table, List.of(), alias.get().name())
+                ? Scope.of(seen, List.of(), alias.get().name())
                         .renamed(alias.get(), name.position())
-                : Scope.of(table, context.path(name), name.table());
+                : Scope.of(seen, context.names().qualifiers(name, table), name.table());
+        if (table.info().type() != ObjectType.TABLE
+                && !locking.of(table, alias.map(Query.Alias::name).orElse(name.table()))
+                        .isEmpty()) {
+            throw new SqlException(
+                    SqlState.WRONG_OBJECT_TYPE,
+                    "cannot lock rows in " + table.info().type().word() + " \"" + table.name()
+                            + "\"",
+                    name.position());
+        }
+        if (table.info().view().isPresent()) {
+            return new Bound(
+                    Views.bind(table, context, name.position()), scope.within(context.frame()));
+        }
         return new Bound(
                 new Rel.Table(table),
                 scope.within(context.frame()),

@@ -7,6 +7,8 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -16,10 +18,9 @@ import io.biplane.sql.error.SqlState;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Resolves the table or index that a range statement names. */
 @NullMarked
@@ -42,21 +43,20 @@ public final class IndexNames {
 
     /** A table stands for its primary index. Fails with 42P01, 42704, 42702 or 42809. */
     public static Resolved resolve(
-            CatalogSnapshot catalog, String database, RangeStatement.Relation relation) {
+            CatalogSnapshot catalog, SearchPath path, RangeStatement.Relation relation) {
         if (relation instanceof RangeStatement.OfTable table) {
-            return new Resolved(stored(catalog, database, table.name()), Optional.empty());
+            return new Resolved(stored(catalog, path, table.name()), Optional.empty());
         }
         RangeStatement.OfIndex of = (RangeStatement.OfIndex) relation;
         Name name = of.index();
-        Collection<TableDescriptor> candidates = of.table().isPresent()
-                ? List.of(stored(catalog, database, of.table().get()))
-                : catalog.tables(
-                        TableNames.database(catalog, new Name(database, 0)).id());
-        List<TableDescriptor> owners = candidates.stream()
-                .filter(table -> table.primaryKeyName().equals(name.text())
-                        || table.index(name.text()).isPresent())
-                .toList();
-        TableDescriptor owner = onlyOwner(owners, name).orElseThrow(() -> undefined(name));
+        of.table().ifPresent(table -> stored(catalog, path, table));
+        TableDescriptor owner = owner(
+                        catalog,
+                        path,
+                        new TableChange.IndexName(
+                                of.table(),
+                                new Query.TableName(List.of(name.text()), name.position())))
+                .orElseThrow(() -> undefined(name));
         return new Resolved(owner, owner.index(name.text()));
     }
 
@@ -81,9 +81,9 @@ public final class IndexNames {
     }
 
     private static TableDescriptor stored(
-            CatalogSnapshot catalog, String database, Query.TableName name) {
-        TableDescriptor table = TableNames.resolve(catalog, database, name);
-        if (table.isSystem()) {
+            CatalogSnapshot catalog, SearchPath path, Query.TableName name) {
+        TableDescriptor table = TableNames.resolve(catalog, path, name);
+        if (table.isSystem() || table.info().view().isPresent()) {
             throw new SqlException(
                     SqlState.WRONG_OBJECT_TYPE,
                     "\"" + table.name() + "\" is a virtual table and has no ranges",
@@ -93,48 +93,29 @@ public final class IndexNames {
     }
 
     /**
-     * The table with the index, which may be its primary one; 42702 if several have one of that
+     * The table with the index, which may be its primary one. An unqualified index is looked for in
+     * the schemas of the path, in their order; 42702 if several tables of a schema have one of that
      * name.
      */
     public static Optional<TableDescriptor> owner(
-            CatalogSnapshot catalog, String database, TableChange.IndexName index) {
-        String name = index.name().text();
-        Collection<TableDescriptor> candidates = index.table().isPresent()
-                ? List.of(TableNames.resolve(catalog, database, index.table().get()))
-                : catalog.tables();
-        return onlyOwner(
-                candidates.stream()
-                        .filter(table -> table.index(name).isPresent()
-                                || table.primaryKeyName().equals(name))
-                        .filter(table -> index.table().isPresent()
-                                || isBeside(catalog, database, index.path(), table))
-                        .toList(),
-                index.name());
-    }
-
-    /** Whether the qualifiers of an index's name lead to {@code table}. */
-    private static boolean isBeside(
-            CatalogSnapshot catalog,
-            String database,
-            Query.TableName index,
-            TableDescriptor table) {
-        List<String> parts = new ArrayList<>(index.parts());
-        parts.set(parts.size() - 1, table.name());
-        return tableIfExists(catalog, database, new Query.TableName(parts, index.position()))
-                .filter(found -> found.id() == table.id())
-                .isPresent();
-    }
-
-    /** For IF EXISTS. */
-    public static Optional<TableDescriptor> tableIfExists(
-            CatalogSnapshot catalog, String database, Query.TableName name) {
-        try {
-            return Optional.of(TableNames.resolve(catalog, database, name));
-        } catch (SqlException failure) {
-            if (failure.error().state() != SqlState.UNDEFINED_TABLE) {
-                throw failure;
-            }
-            return Optional.empty();
+            CatalogSnapshot catalog, SearchPath path, TableChange.IndexName index) {
+        Name name = index.name();
+        Predicate<TableDescriptor> hasIndex = table -> table.info().type() == ObjectType.TABLE
+                && (table.primaryKeyName().equals(name.text())
+                        || table.index(name.text()).isPresent());
+        if (index.table().isPresent()) {
+            return Optional.of(TableNames.resolve(catalog, path, index.table().get()))
+                    .filter(hasIndex);
         }
+        return TableNames.searched(catalog, path, index.path()).stream()
+                .flatMap(schema -> catalog
+                        .database(schema.database())
+                        .flatMap(database -> onlyOwner(
+                                catalog.tables(database.id(), schema.name()).stream()
+                                        .filter(hasIndex)
+                                        .toList(),
+                                name))
+                        .stream())
+                .findFirst();
     }
 }

@@ -21,7 +21,9 @@ final class OutputNames {
         if (expr instanceof Expr.Cast cast) {
             return isNamed(cast.operand())
                     ? of(cast.operand())
-                    : TypeNames.resolve(cast.type()).kind().sqlName();
+                    : TypeNames.isBuiltIn(cast.type())
+                            ? TypeNames.resolve(cast.type()).kind().sqlName()
+                            : cast.type().name().substring(cast.type().name().indexOf('.') + 1);
         }
         if (expr instanceof Expr.Field field) {
             return field.name();

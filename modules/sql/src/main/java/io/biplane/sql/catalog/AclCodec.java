@@ -23,14 +23,19 @@ final class AclCodec {
         return out.toBytes();
     }
 
-    static byte[] encode(String name, DatabaseAccess access) {
-        ByteWriter out = new ByteWriter(128).text(name);
+    /** Comments follow only if there are any. */
+    static byte[] encode(DatabaseDescriptor database) {
+        DatabaseAccess access = database.access();
+        ByteWriter out = new ByteWriter(128).text(database.name());
         write(out, access.database());
         write(out, access.schema());
         for (SortedMap<String, Acl> defaults :
                 List.of(access.defaults(), access.schemaDefaults())) {
             out.varint(defaults.size());
             defaults.values().forEach(acl -> write(out, acl));
+        }
+        if (!database.comments().equals(Comments.NONE)) {
+            database.comments().write(out);
         }
         return out.toBytes();
     }
@@ -50,7 +55,8 @@ final class AclCodec {
                 id,
                 in.text(),
                 version,
-                new DatabaseAccess(acl(in), acl(in), defaults(in), defaults(in)));
+                new DatabaseAccess(acl(in), acl(in), defaults(in), defaults(in)),
+                in.atEnd() ? Comments.NONE : Comments.read(in));
     }
 
     private static Acl acl(ByteReader in) {

@@ -6,6 +6,7 @@ import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.SqlType;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -62,11 +63,14 @@ public final class CatalogKeys {
      * id, so that the entry of a dropped table is also found in a re-created database.
      */
     public static Key namespace(Key tenantPrefix, QualifiedName name) {
+        List<Object> parts = name.schema().equals(Securable.SCHEMA)
+                ? List.of(name.database(), name.table())
+                : List.of(name.database(), name.table(), name.schema());
         return KeyEncoding.primaryKey(
                 tenantPrefix,
                 NAMESPACE_TABLE_ID,
-                List.of(SqlType.STRING, SqlType.STRING),
-                List.of(name.database(), name.table()));
+                Collections.nCopies(parts.size(), SqlType.STRING),
+                parts);
     }
 
     /** The id of the database called {@code name}. No table has an empty name. */

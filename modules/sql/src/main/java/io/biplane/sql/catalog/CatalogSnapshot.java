@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All databases and tables of a virtual cluster as one read saw them. Immutable. */
+/**
+ * All databases and objects of a virtual cluster as one read saw them. Immutable. Here "table"
+ * stands for any {@link ObjectType}.
+ */
 public final class CatalogSnapshot {
     /** The catalog of a new virtual cluster. */
     public static final CatalogSnapshot INITIAL =
@@ -15,8 +18,11 @@ public final class CatalogSnapshot {
 
     private final TreeMap<String, DatabaseDescriptor> databasesByName = new TreeMap<>();
     private final TreeMap<Long, DatabaseDescriptor> databasesById = new TreeMap<>();
-    private final TreeMap<Long, SortedMap<String, TableDescriptor>> tablesByDatabase =
-            new TreeMap<>();
+    /** By database id, schema and name. */
+    private final TreeMap<Long, SortedMap<String, SortedMap<String, TableDescriptor>>>
+            tablesByDatabase = new TreeMap<>();
+
+    private final boolean hasSchemas;
     private final TreeMap<Long, TableDescriptor> tablesById = new TreeMap<>();
 
     public CatalogSnapshot(List<DatabaseDescriptor> databases, List<TableDescriptor> tables) {
@@ -27,9 +33,11 @@ public final class CatalogSnapshot {
         for (TableDescriptor table : tables) {
             tablesByDatabase
                     .computeIfAbsent(table.databaseId(), id -> new TreeMap<>())
+                    .computeIfAbsent(table.info().schema(), schema -> new TreeMap<>())
                     .put(table.name(), table);
             tablesById.put(table.id(), table);
         }
+        hasSchemas = tables.stream().anyMatch(table -> table.info().type() == ObjectType.SCHEMA);
     }
 
     public Optional<DatabaseDescriptor> database(String name) {
@@ -45,12 +53,23 @@ public final class CatalogSnapshot {
         return Collections.unmodifiableCollection(databasesByName.values());
     }
 
-    public Optional<TableDescriptor> table(long databaseId, String name) {
-        return Optional.ofNullable(byName(databaseId).get(name));
+    /** Whether any database has a schema beside {@code public}. */
+    public boolean hasSchemas() {
+        return hasSchemas;
+    }
+
+    /** The descriptor of a schema; {@code public} has none. */
+    public Optional<TableDescriptor> schema(long databaseId, String name) {
+        return table(databaseId, QualifiedName.NO_SCHEMA, name);
+    }
+
+    public Optional<TableDescriptor> table(long databaseId, String schema, String name) {
+        return Optional.ofNullable(byName(databaseId, schema).get(name));
     }
 
     public Optional<TableDescriptor> table(QualifiedName name) {
-        return database(name.database()).flatMap(database -> table(database.id(), name.table()));
+        return database(name.database())
+                .flatMap(database -> table(database.id(), name.schema(), name.table()));
     }
 
     public Optional<TableDescriptor> table(long id) {
@@ -62,18 +81,39 @@ public final class CatalogSnapshot {
         return Collections.unmodifiableCollection(tablesById.values());
     }
 
-    /** The tables of one database, ordered by name. */
+    /** The tables of one database, ordered by schema and name. */
     public Collection<TableDescriptor> tables(long databaseId) {
-        return Collections.unmodifiableCollection(byName(databaseId).values());
+        return bySchema(databaseId).values().stream()
+                .flatMap(tables -> tables.values().stream())
+                .toList();
     }
 
-    private SortedMap<String, TableDescriptor> byName(long databaseId) {
+    /** Those of one schema. */
+    public Collection<TableDescriptor> tables(long databaseId, String schema) {
+        return Collections.unmodifiableCollection(byName(databaseId, schema).values());
+    }
+
+    /** Those of one type. */
+    public List<TableDescriptor> objects(long databaseId, ObjectType type) {
+        return tables(databaseId).stream()
+                .filter(table -> table.info().type() == type)
+                .toList();
+    }
+
+    private SortedMap<String, SortedMap<String, TableDescriptor>> bySchema(long databaseId) {
         return tablesByDatabase.getOrDefault(databaseId, Collections.emptySortedMap());
+    }
+
+    private SortedMap<String, TableDescriptor> byName(long databaseId, String schema) {
+        return bySchema(databaseId).getOrDefault(schema, Collections.emptySortedMap());
     }
 
     /** The full name of one of this snapshot's tables. */
     public QualifiedName qualifiedName(TableDescriptor table) {
-        return new QualifiedName(database(table.databaseId()).orElseThrow().name(), table.name());
+        return new QualifiedName(
+                database(table.databaseId()).orElseThrow().name(),
+                table.info().schema(),
+                table.name());
     }
 
     /** Whether {@code other} has the same databases, and the same tables in the same versions. */

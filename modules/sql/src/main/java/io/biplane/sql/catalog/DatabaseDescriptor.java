@@ -10,10 +10,11 @@ import java.util.List;
  * One database: a namespace of tables.
  *
  * @param id unique among the databases and tables of the virtual cluster, never reused
- * @param version counts the changes of its privileges, from 1
+ * @param version counts the changes of its privileges and comments, from 1
  */
 @NullMarked
-public record DatabaseDescriptor(long id, String name, long version, DatabaseAccess access) {
+public record DatabaseDescriptor(
+        long id, String name, long version, DatabaseAccess access, Comments comments) {
     /** Takes no user tables and cannot be dropped. Source of the three ids: CockroachDB. */
     public static final DatabaseDescriptor SYSTEM =
             new DatabaseDescriptor(1, "system", 1, DatabaseAccess.CLOSED);
@@ -32,6 +33,11 @@ public record DatabaseDescriptor(long id, String name, long version, DatabaseAcc
      */
     public static final long FIRST_ID = 1_000_000_000;
 
+    /** One without comments. */
+    public DatabaseDescriptor(long id, String name, long version, DatabaseAccess access) {
+        this(id, name, version, access, Comments.NONE);
+    }
+
     /** A new database of root. */
     public DatabaseDescriptor(long id, String name) {
         this(id, name, 1, DatabaseAccess.OF_ROOT);
@@ -39,7 +45,12 @@ public record DatabaseDescriptor(long id, String name, long version, DatabaseAcc
 
     /** The next version. */
     public DatabaseDescriptor with(DatabaseAccess next) {
-        return new DatabaseDescriptor(id, name, version + 1, next);
+        return with(next, comments);
+    }
+
+    /** The next version. */
+    public DatabaseDescriptor with(DatabaseAccess nextAccess, Comments nextComments) {
+        return new DatabaseDescriptor(id, name, version + 1, nextAccess, nextComments);
     }
 
     public boolean isBuiltIn() {

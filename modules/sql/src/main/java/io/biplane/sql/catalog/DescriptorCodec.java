@@ -1,12 +1,16 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.KeyEncoding;
+import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.registry.KindCodec;
 import io.biplane.sql.types.registry.Types;
 
 import java.io.ByteArrayInputStream;
@@ -97,7 +101,7 @@ public final class DescriptorCodec {
         if (database.equals(new DatabaseDescriptor(database.id(), database.name()))) {
             return encode(FORMAT_OF_DATABASE, database);
         }
-        byte[] body = AclCodec.encode(database.name(), database.access());
+        byte[] body = AclCodec.encode(database);
         return ByteBuffer.allocate(NAME_AT + body.length)
                 .put((byte) FORMAT_OF_DATABASE_WITH_ACCESS)
                 .putLong(database.id())
@@ -254,7 +258,7 @@ public final class DescriptorCodec {
             throws IOException {
         out.writeInt(column.id());
         out.writeUTF(column.name());
-        out.writeUTF(column.type().kind().name());
+        writeKind(out, column.type().kind());
         out.writeInt(column.type().width());
         out.writeInt(column.type().scale());
         out.writeBoolean(column.isNullable());
@@ -341,16 +345,30 @@ public final class DescriptorCodec {
     private static ColumnDescriptor readColumn(DataInputStream in) throws IOException {
         int id = in.readInt();
         String name = in.readUTF();
-        String kind = in.readUTF();
-        SqlType type = new SqlType(
-                Types.named(kind.toLowerCase(Locale.ROOT))
-                        .orElseThrow(() -> damaged("unknown type " + kind)),
-                in.readInt(),
-                in.readInt());
+        SqlType type = new SqlType(readKind(in), in.readInt(), in.readInt());
         boolean isNullable = in.readBoolean();
         boolean isHidden = in.readBoolean();
         Optional<String> defaultSql = readText(in);
         return new ColumnDescriptor(id, name, type, isNullable, isHidden, defaultSql);
+    }
+
+    /** A built-in kind by its name; an enum by an empty name and its definition. */
+    private static void writeKind(DataOutputStream out, Kind kind) throws IOException {
+        out.writeUTF(kind.isUserDefined() ? "" : kind.name());
+        if (kind.isUserDefined()) {
+            ByteWriter definition = new ByteWriter(64);
+            KindCodec.write(definition, kind);
+            out.writeInt(definition.length());
+            out.write(definition.toBytes());
+        }
+    }
+
+    private static Kind readKind(DataInputStream in) throws IOException {
+        String name = in.readUTF();
+        return name.isEmpty()
+                ? KindCodec.read(new ByteReader(in.readNBytes(in.readInt())))
+                : Types.named(name.toLowerCase(Locale.ROOT))
+                        .orElseThrow(() -> damaged("unknown type " + name));
     }
 
     private static SqlException damaged(String reason) {

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A database, its schema {@code public}, or one of its tables: an object with an owner and grants.
+ * A database or an object in it: something with an owner and grants.
  *
- * @param table present for a table
+ * @param table its descriptor; absent for a database and its schema {@code public}
  */
 @NullMarked
 public record Securable(
@@ -32,10 +32,16 @@ public record Securable(
     }
 
     public static Securable of(DatabaseDescriptor database, TableDescriptor table) {
-        return new Securable(ObjectKind.TABLE, database, Optional.of(table));
+        ObjectKind kind = switch (table.info().type()) {
+            case TABLE, VIEW -> ObjectKind.TABLE;
+            case SEQUENCE -> ObjectKind.SEQUENCE;
+            case TYPE -> ObjectKind.TYPE;
+            case SCHEMA -> ObjectKind.SCHEMA;
+        };
+        return new Securable(kind, database, Optional.of(table));
     }
 
-    /** A database, its schema, and its tables by name. */
+    /** A database and all that is in it. */
     public static List<Securable> within(DatabaseDescriptor database, CatalogSnapshot catalog) {
         return Stream.concat(
                         Stream.of(of(database), schemaOf(database)),
@@ -44,19 +50,25 @@ public record Securable(
     }
 
     public Acl acl() {
-        return switch (kind) {
-            case DATABASE -> database.access().database();
-            case SCHEMA -> database.access().schema();
-            case TABLE -> table.orElseThrow().acl();
-        };
+        if (table.isPresent()) {
+            return table.get().acl();
+        }
+        return kind == ObjectKind.DATABASE
+                ? database.access().database()
+                : database.access().schema();
     }
 
     /** The parts of its full name. */
     public List<String> path() {
         return switch (kind) {
             case DATABASE -> List.of(database.name());
-            case SCHEMA -> List.of(database.name(), SCHEMA);
-            case TABLE -> List.of(database.name(), SCHEMA, table.orElseThrow().name());
+            case SCHEMA ->
+                List.of(database.name(), table.map(TableDescriptor::name).orElse(SCHEMA));
+            case TABLE, SEQUENCE, TYPE ->
+                List.of(
+                        database.name(),
+                        table.orElseThrow().info().schema(),
+                        table.orElseThrow().name());
         };
     }
 
@@ -83,6 +95,15 @@ public record Securable(
     public void requireAny(Principal user) {
         if (acl().heldBy(user).isEmpty()) {
             throw refusal(user, "has no privileges");
+        }
+    }
+
+    /** Fails with 42501 unless the user owns it. */
+    public void requireOwner(Principal user) {
+        if (!acl().isOwnedBy(user)) {
+            throw new SqlException(
+                    SqlState.INSUFFICIENT_PRIVILEGE,
+                    "must be owner of " + kind.word() + " " + name());
         }
     }
 

@@ -12,7 +12,7 @@ import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.types.registry.KindCodec;
 import io.biplane.sql.typing.Functions;
 
 import java.util.ArrayList;
@@ -87,8 +87,7 @@ final class PlanReader {
     }
 
     Kind kind() {
-        int oid = in.varint32();
-        return Types.withOid(oid).orElseThrow(() -> unknown("type " + oid));
+        return KindCodec.read(in);
     }
 
     SqlType type() {

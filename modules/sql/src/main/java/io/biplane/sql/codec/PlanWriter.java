@@ -10,6 +10,7 @@ import io.biplane.sql.scalar.Function;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.registry.KindCodec;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -81,12 +82,13 @@ final class PlanWriter {
     }
 
     PlanWriter kind(Kind kind) {
-        out.varint(kind.oid());
+        KindCodec.write(out, kind);
         return this;
     }
 
     PlanWriter type(SqlType type) {
-        out.varint(type.kind().oid()).varint(type.width()).varint(type.scale());
+        KindCodec.write(out, type.kind());
+        out.varint(type.width()).varint(type.scale());
         return this;
     }
 

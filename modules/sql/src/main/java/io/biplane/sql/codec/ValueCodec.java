@@ -9,6 +9,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.array.RecordValue;
 import io.biplane.sql.types.array.SqlArray;
+import io.biplane.sql.types.enums.EnumValue;
 import io.biplane.sql.types.registry.Types;
 
 import java.math.BigDecimal;
@@ -31,6 +32,7 @@ public final class ValueCodec {
     private static final int ROW = 1;
     private static final int ARRAY = 2;
     private static final int DECIMAL = 3;
+    private static final int ENUM = 10;
     private static final int RECORD = 9;
 
     /** Source: PostgreSQL {@code MAXDIM}, the most dimensions of an array. */
@@ -57,6 +59,8 @@ public final class ValueCodec {
         } else if (value instanceof RecordValue row) {
             writeAll(out.varint(RECORD).bool(row.isNumbered()), row.fields());
             row.kinds().forEach(kind -> out.varint(kind.oid()));
+        } else if (value instanceof EnumValue label) {
+            label.write(out.varint(ENUM));
         } else if (value instanceof BigDecimal decimal) {
             out.varint(DECIMAL)
                     .signedVarint(decimal.scale())
@@ -121,6 +125,7 @@ public final class ValueCodec {
             case ARRAY -> new SqlArray(readAll(in, depth + 1));
             case RECORD -> readRecord(in, depth);
             case DECIMAL -> readDecimal(in);
+            case ENUM -> EnumValue.read(in);
             default -> readKind(in, oid);
         };
     }

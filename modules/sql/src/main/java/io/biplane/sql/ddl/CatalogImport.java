@@ -2,6 +2,7 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -51,22 +52,26 @@ public final class CatalogImport {
     public Promise<List<DatabaseDescriptor>> createDatabases(
             KvTransaction transaction,
             List<String> names,
-            Function<String, DatabaseAccess> access) {
+            Function<String, DatabaseAccess> access,
+            Function<String, Comments> comments) {
         Promise<List<DatabaseDescriptor>> created = Promise.ready(new ArrayList<>());
         for (String name : names) {
-            created = created.flatMap(
-                    all -> store.createDatabase(transaction, name, access.apply(name))
-                            .then(all::add)
-                            .map(one -> all));
+            created = created.flatMap(all -> store.createDatabase(
+                            transaction, name, access.apply(name), comments.apply(name))
+                    .then(all::add)
+                    .map(one -> all));
         }
         return created;
     }
 
-    /** Replaces the privileges of a database that exists. */
+    /** Replaces the privileges and comments of a database that exists. */
     public void setAccess(
-            KvTransaction transaction, DatabaseDescriptor database, DatabaseAccess access) {
-        if (!access.equals(database.access())) {
-            store.change(transaction, database.with(access));
+            KvTransaction transaction,
+            DatabaseDescriptor database,
+            DatabaseAccess access,
+            Comments comments) {
+        if (!access.equals(database.access()) || !comments.equals(database.comments())) {
+            store.change(transaction, database.with(access, comments));
         }
     }
 

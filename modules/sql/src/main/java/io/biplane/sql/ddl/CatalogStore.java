@@ -4,9 +4,11 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -23,6 +25,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads and writes descriptors within a transaction. Stateless but for the tenant's prefix. */
 public final class CatalogStore {
@@ -92,39 +96,81 @@ public final class CatalogStore {
     /**
      * What the namespace holds for a name.
      *
-     * @param databaseId of the database in the name, if it exists
+     * @param databaseId of the database in the name, if it and the schema exist
      * @param tableId of the table that has the name
      * @param mayBeLeased whether another transaction has dropped a table of that name
      * @param hasDefaults whether the database has default privileges
      */
     record NameEntry(
+            QualifiedName name,
             Optional<Long> databaseId,
             Optional<Long> tableId,
             boolean mayBeLeased,
             boolean hasDefaults) {}
 
-    /** Also reads the database's entry, so the commit conflicts with a DROP DATABASE. */
+    /**
+     * Also reads the entries of its database and schema, so the commit conflicts with their drop.
+     */
     Promise<NameEntry> name(KvTransaction transaction, QualifiedName name) {
-        Key database = CatalogKeys.databaseNamespace(tenantPrefix, name.database());
+        return names(transaction, List.of(name)).map(entries -> entries.get(0));
+    }
+
+    /** The same for several names, in one read. */
+    Promise<List<NameEntry>> names(KvTransaction transaction, List<QualifiedName> names) {
+        List<Key> keys = names.stream()
+                .flatMap(name -> Stream.of(
+                        databaseKey(name),
+                        schemaKey(name),
+                        CatalogKeys.namespace(tenantPrefix, name)))
+                .distinct()
+                .toList();
+        return transaction
+                .get(keys)
+                .map(values -> names.stream()
+                        .map(name -> entry(transaction, name, key -> values.get(keys.indexOf(key))))
+                        .toList());
+    }
+
+    private Key databaseKey(QualifiedName name) {
+        return CatalogKeys.databaseNamespace(tenantPrefix, name.database());
+    }
+
+    private Key schemaKey(QualifiedName name) {
+        return name.isInCreatedSchema()
+                ? CatalogKeys.namespace(
+                        tenantPrefix, QualifiedName.ofSchema(name.database(), name.schema()))
+                : databaseKey(name);
+    }
+
+    private NameEntry entry(
+            KvTransaction transaction, QualifiedName name, Function<Key, Optional<byte[]>> read) {
+        Optional<byte[]> database = read.apply(databaseKey(name));
+        boolean hasDefaults =
+                database.filter(entry -> entry.length == MARKED_BYTES).isPresent();
+        boolean hasSchema = !name.isInCreatedSchema()
+                || read.apply(schemaKey(name))
+                        .filter(entry -> number(entry) != DROPPED)
+                        .isPresent();
+        Optional<Long> databaseId = database.map(
+                        entry -> number(hasDefaults ? Arrays.copyOf(entry, Long.BYTES) : entry))
+                .or(() -> CatalogSnapshot.INITIAL
+                        .database(name.database())
+                        .map(DatabaseDescriptor::id))
+                .filter(id -> id != DROPPED && hasSchema);
         Key table = CatalogKeys.namespace(tenantPrefix, name);
-        return transaction.get(List.of(database, table)).map(values -> {
-            boolean hasDefaults =
-                    values.get(0).filter(entry -> entry.length == MARKED_BYTES).isPresent();
-            Optional<Long> databaseId = values.get(0)
-                    .map(entry -> number(hasDefaults ? Arrays.copyOf(entry, Long.BYTES) : entry))
-                    .or(() -> CatalogSnapshot.INITIAL
-                            .database(name.database())
-                            .map(DatabaseDescriptor::id))
-                    .filter(id -> id != DROPPED);
-            Optional<Long> id = values.get(1).map(CatalogStore::number);
-            return id.equals(Optional.of(DROPPED))
-                    ? new NameEntry(
-                            databaseId,
-                            Optional.empty(),
-                            !transaction.buffersValueIn(Span.of(table)),
-                            hasDefaults)
-                    : new NameEntry(databaseId, id, false, hasDefaults);
-        });
+        Optional<Long> id = read.apply(table).map(CatalogStore::number);
+        return id.equals(Optional.of(DROPPED))
+                ? new NameEntry(
+                        name,
+                        databaseId,
+                        Optional.empty(),
+                        !transaction.buffersValueIn(Span.of(table)),
+                        hasDefaults)
+                : new NameEntry(name, databaseId, id, false, hasDefaults);
+    }
+
+    StoredTable stored(TableDescriptor table) {
+        return new StoredTable(tenantPrefix, table);
     }
 
     /** The owner and grants of a table that {@code creator} creates under an entry's name. */
@@ -137,7 +183,7 @@ public final class CatalogStore {
                         CatalogKeys.descriptor(tenantPrefix, entry.databaseId().orElseThrow())))
                 .map(values -> DescriptorCodec.database(values.get(0).orElseThrow())
                         .access()
-                        .ofNewTable(creator));
+                        .ofNewTable(creator, !entry.name().isInCreatedSchema()));
     }
 
     /** Whether the last table that had one of these names was dropped. */
@@ -200,14 +246,15 @@ public final class CatalogStore {
 
     /** Creates a database under the next database id. */
     Promise<DatabaseDescriptor> createDatabase(
-            KvTransaction transaction, String name, DatabaseAccess access) {
+            KvTransaction transaction, String name, DatabaseAccess access, Comments comments) {
         return next(
                         transaction,
                         CatalogKeys.nextDatabaseId(tenantPrefix),
                         DatabaseDescriptor.FIRST_ID,
                         1)
                 .map(id -> {
-                    DatabaseDescriptor database = new DatabaseDescriptor(id, name, 1, access);
+                    DatabaseDescriptor database =
+                            new DatabaseDescriptor(id, name, 1, access, comments);
                     change(transaction, database);
                     return database;
                 });

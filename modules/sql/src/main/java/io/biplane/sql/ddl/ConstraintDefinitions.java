@@ -50,7 +50,7 @@ public final class ConstraintDefinitions {
             return check(table, check, isValidated, session.settings());
         }
         ConstraintDefinition.ForeignKey key = (ConstraintDefinition.ForeignKey) definition;
-        TableDescriptor parent = TableNames.resolve(catalog, session.database(), key.table());
+        TableDescriptor parent = TableNames.resolve(catalog, session.path(), key.table());
         return foreignKey(table, key, isValidated, parent.id() == table.id() ? table : parent);
     }
 

@@ -3,7 +3,6 @@ package io.biplane.sql.ddl;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
-import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
@@ -18,10 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * What CREATE TABLE and DROP TABLE do about foreign keys, which involve other tables; and SHOW
- * CONSTRAINTS.
- */
+/** What CREATE TABLE does about foreign keys, which involve other tables; and SHOW CONSTRAINTS. */
 @NullMarked
 final class ConstraintStatements {
     private final CatalogStore store;
@@ -95,17 +91,5 @@ final class ConstraintStatements {
                             one.isValidated()
                         })
                         .toList());
-    }
-
-    /** Drops the foreign keys that reference the tables; 2BP01 without CASCADE. */
-    Promise<?> dropForeignKeys(Statement.DropTable drop) {
-        return store.load(transaction).then(catalog -> {
-            List<TableDescriptor> tables = drop.names().stream()
-                    .flatMap(name ->
-                            catalog.table(TableNames.qualify(name, session.database())).stream())
-                    .toList();
-            ConstraintDependencies.dropTables(catalog, tables, drop.isCascade())
-                    .forEach(child -> store.change(transaction, child.next().build()));
-        });
     }
 }

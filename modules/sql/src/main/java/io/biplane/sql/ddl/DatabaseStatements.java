@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Statement.DropBehavior;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -44,7 +45,8 @@ final class DatabaseStatements {
         return store.load(transaction).flatMap(catalog -> {
             if (catalog.database(name.text()).isEmpty()) {
                 checkRoom(catalog, 1);
-                return store.createDatabase(transaction, name.text(), DatabaseAccess.of(owner))
+                return store.createDatabase(
+                                transaction, name.text(), DatabaseAccess.of(owner), Comments.NONE)
                         .map(made -> create.tag());
             }
             if (!create.isIfNotExists()) {

@@ -6,10 +6,14 @@ import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.pgcatalog.CatalogTables;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.privilege.DatabaseAccess;
 import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.ObjectKind;
@@ -26,13 +30,12 @@ import java.util.stream.Stream;
 @NullMarked
 public final class GrantTargets {
     private final CatalogSnapshot catalog;
-    private final String current;
+    private final SearchPath path;
     private final Map<String, Principal> users;
 
-    /** @param current the name of the session's database */
-    public GrantTargets(CatalogSnapshot catalog, String current, Map<String, Principal> users) {
+    public GrantTargets(CatalogSnapshot catalog, SearchPath path, Map<String, Principal> users) {
         this.catalog = catalog;
-        this.current = current;
+        this.path = path;
         this.users = users;
     }
 
@@ -51,30 +54,37 @@ public final class GrantTargets {
         return Securable.within(database(Optional.empty()), catalog);
     }
 
-    /** The database of a schema; without one, the current database. */
+    /** The database whose default privileges IN SCHEMA means; without it, the current database. */
     DatabaseDescriptor database(Optional<Query.TableName> schema) {
         if (schema.isEmpty()) {
-            return TableNames.database(catalog, new Query.Name(current, 0));
+            return TableNames.database(catalog, new Query.Name(path.database(), 0));
         }
-        Query.TableName name = schema.get();
-        if (!name.table().equals(Securable.SCHEMA) && !CatalogTables.isSchema(name.table())) {
-            throw new SqlException(
-                    SqlState.INVALID_SCHEMA_NAME,
-                    "unknown schema \"" + name.table() + "\"",
-                    name.position());
+        Securable found = NamedObjects.schema(catalog, path.database(), schema.get());
+        if (found.table().isPresent()) {
+            throw Unsupported.SCHEMA_DEFAULTS.at(schema.get().position()).toException();
         }
-        return databaseOf(name);
+        return found.database();
     }
 
-    private DatabaseDescriptor databaseOf(Query.TableName qualifier) {
-        TableNames.Schema schema = TableNames.schema(catalog, current, Optional.of(qualifier));
+    /** The objects of one kind in a schema. A database stands for its schema {@code public}. */
+    private Stream<Securable> within(Query.TableName qualifier, ObjectKind kind) {
+        TableNames.Schema schema =
+                TableNames.schema(catalog, path.database(), Optional.of(qualifier));
         if (schema.isSystem()) {
             throw new SqlException(
                     SqlState.INSUFFICIENT_PRIVILEGE,
                     "permission denied for schema " + schema.name(),
                     qualifier.position());
         }
-        return catalog.database(schema.database()).orElseThrow();
+        return catalog
+                .tables(catalog.database(schema.database()).orElseThrow().id(), schema.name())
+                .stream()
+                .map(this::of)
+                .filter(object -> object.kind() == kind);
+    }
+
+    private Securable of(TableDescriptor object) {
+        return Securable.of(catalog.database(object.databaseId()).orElseThrow(), object);
     }
 
     List<Securable> objects(PrivilegeStatement.Target target) {
@@ -90,15 +100,28 @@ public final class GrantTargets {
             case DATABASE ->
                 Stream.of(Securable.of(TableNames.database(
                         catalog, new Query.Name(name.table(), name.position()))));
-            case SCHEMA -> Stream.of(Securable.schemaOf(database(Optional.of(name))));
+            case SCHEMA -> Stream.of(NamedObjects.schema(catalog, path.database(), name));
             case TABLE ->
-                (pattern.isWildcard()
-                                ? catalog.tables(databaseOf(name).id()).stream()
-                                : Stream.of(TableNames.changed(
-                                        TableNames.resolve(catalog, current, name), name)))
-                        .map(table -> Securable.of(
-                                catalog.database(table.databaseId()).orElseThrow(), table));
+                pattern.isWildcard()
+                        ? within(name, kind)
+                        : Stream.of(of(
+                                TableNames.stored(TableNames.resolve(catalog, path, name), name)));
+            case SEQUENCE, TYPE ->
+                pattern.isWildcard()
+                        ? within(name, kind)
+                        : NamedObjects.find(
+                                        catalog, path, ObjectType.valueOf(kind.name()), name, false)
+                                .stream()
+                                .map(this::of);
         };
+    }
+
+    /** The sequences of a table's columns, whose owner is the table's. */
+    List<Securable> ownedBy(Securable object) {
+        return object.table().stream()
+                .flatMap(table -> ObjectLinks.ownedBy(catalog, table).stream())
+                .map(this::of)
+                .toList();
     }
 
     /** The creators that default privileges are meant for. */

@@ -103,12 +103,9 @@ public final class PrivilegeChanges {
     }
 
     private void setOwner(Securable object, String owner) {
-        if (!object.acl().isOwnedBy(user)) {
-            throw new SqlException(
-                    SqlState.INSUFFICIENT_PRIVILEGE,
-                    "must be owner of " + object.kind().word() + " " + object.name());
-        }
+        object.requireOwner(user);
         set(object, object.acl().ownedBy(owner));
+        targets.ownedBy(object).forEach(sequence -> set(sequence, sequence.acl().ownedBy(owner)));
     }
 
     /** A descriptor that stays as it is keeps its version, so no transaction restarts for it. */

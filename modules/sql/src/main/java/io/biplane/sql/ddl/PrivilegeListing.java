@@ -46,7 +46,8 @@ public final class PrivilegeListing {
             }
         }
         List<String> names = show.target()
-                .map(target -> PATH.subList(0, target.kind().ordinal() + 1))
+                .map(target ->
+                        PATH.subList(0, Math.min(PATH.size(), target.kind().ordinal() + 1)))
                 .orElse(List.of("database_name", "schema_name", "object_name", "object_type"));
         return table(
                 names.stream().map(name -> new Output(name, SqlType.STRING)).toList());

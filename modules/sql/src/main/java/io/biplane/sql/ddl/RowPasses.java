@@ -47,6 +47,7 @@ final class RowPasses {
     private final PendingChange change;
     private final ChangeHost.Progress progress;
     private final Backfill backfill;
+    private final BackfillSequences sequences;
 
     private int chunkRows = CHUNK_ROWS;
     private int conflicts;
@@ -64,7 +65,8 @@ final class RowPasses {
         this.stored = new StoredTable(tenantPrefix, table);
         this.change = table.change().orElseThrow();
         this.progress = progress;
-        this.backfill = new Backfill(stored, host.eval());
+        this.sequences = new BackfillSequences(host, new CatalogStore(tenantPrefix), table);
+        this.backfill = new Backfill(stored, sequences.eval());
     }
 
     /** Runs the backfill from its last checkpoint. */
@@ -148,7 +150,8 @@ final class RowPasses {
                         chunkRows = Math.max(1, Math.min(chunkRows, page.rows().size()));
                     }
                     return host.work(page.rows().size())
-                            .flatMap(worked -> backfill.write(page.rows(), transaction))
+                            .flatMap(worked -> sequences.reserve(page.rows().size()))
+                            .flatMap(reserved -> backfill.write(page.rows(), transaction))
                             .map(written -> page);
                 });
     }

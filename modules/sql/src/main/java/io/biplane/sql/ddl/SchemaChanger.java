@@ -7,6 +7,7 @@ import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.PendingChange.Phase;
 import io.biplane.sql.catalog.Reference;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -19,7 +20,6 @@ import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -150,7 +150,7 @@ public final class SchemaChanger {
                             ? host.dropped()
                                     .replaced(transaction, tableId, ChangePhases.copies(table))
                                     .map(moved -> true)
-                            : Promise.ready(true);
+                            : editor.dropOrphanedSequences();
                 }));
     }
 
@@ -205,12 +205,12 @@ public final class SchemaChanger {
         return new SchemaSession(
                 TextSettings.DEFAULT,
                 Principal.ROOT.name(),
-                catalog.qualifiedName(table).database(),
+                SearchPath.of(catalog.qualifiedName(table).database()),
                 false,
-                List.of("public"),
                 host::awaitLeases,
                 names -> host.awaitLeases(),
-                host.dropped());
+                host.dropped(),
+                Optional.empty());
     }
 
     private Promise<CatalogSnapshot> current(KvTransaction transaction, PendingChange expected) {

@@ -2,12 +2,14 @@ package io.biplane.sql.ddl;
 
 import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -16,22 +18,28 @@ import java.util.function.Supplier;
  *
  * @param settings by which constants in DEFAULT expressions and index predicates are parsed
  * @param user who owns what it creates
- * @param database the name of the current database, which may not exist
+ * @param path resolves its names
  * @param isSafeUpdates the value of {@code sql_safe_updates}
- * @param searchPath the schemas of {@code search_path} that exist
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
  * @param endLeases completes when every SQL server reads the descriptors of these tables at each
  *     commit that depends on them
  * @param dropped clears the rows of dropped tables later
+ * @param copied present for CREATE TABLE AS
  */
 @NullMarked
 public record SchemaSession(
         TextSettings settings,
         String user,
-        String database,
+        SearchPath path,
         boolean isSafeUpdates,
-        List<String> searchPath,
+
         Supplier<Promise<?>> leaseWait,
         Function<List<QualifiedName>, Promise<Boolean>> endLeases,
-        DroppedData dropped) {}
+        DroppedData dropped,
+        Optional<CopiedRows> copied) {
+    /** The name of the current database, which may not exist. */
+    public String database() {
+        return path.database();
+    }
+}

@@ -1,18 +1,19 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
-import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
-import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.ObjectInfo;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.SearchPath;
+import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.pgcatalog.CatalogTables;
@@ -45,6 +46,7 @@ public final class SchemaStatements {
     public static boolean isChange(Statement.Schema statement) {
         return statement instanceof Statement.DatabaseChange
                 || statement instanceof PrivilegeStatement.Change
+                || statement instanceof ObjectStatement.Change
                 || statement instanceof Statement.CreateTable
                 || statement instanceof Statement.DropTable
                 || statement instanceof TableChange;
@@ -52,6 +54,9 @@ public final class SchemaStatements {
 
     /** Whether a change replaces or drops a descriptor that servers may have leased. */
     public static boolean isReplacing(Statement.Schema change) {
+        if (change instanceof ObjectStatement.Create) {
+            return change instanceof ObjectStatement.CreateView view && view.isOrReplace();
+        }
         return change instanceof Statement.CreateTable create
                 ? !ConstraintStatements.foreignKeys(create).isEmpty()
                 : !(change instanceof Statement.CreateDatabase);
@@ -64,9 +69,16 @@ public final class SchemaStatements {
             return create(create, transaction, session);
         }
         if (statement instanceof Statement.DropTable drop) {
-            return new ConstraintStatements(store, transaction, session)
-                    .dropForeignKeys(drop)
-                    .flatMap(done -> drop(drop, 0, transaction, session));
+            return change(
+                    new ObjectStatement.Drop(
+                            ObjectType.TABLE, drop.isIfExists(), drop.names(), drop.isCascade()),
+                    transaction,
+                    session);
+        }
+        if (statement instanceof ObjectStatement.Change change) {
+            return CatalogEdit.begin(store, transaction, session, made)
+                    .flatMap(edit ->
+                            new ObjectStatements(edit).run(change).map(done -> change.tag()));
         }
         if (statement instanceof Statement.CreateDatabase create) {
             return new DatabaseStatements(store).create(create, transaction, session.user());
@@ -84,101 +96,85 @@ public final class SchemaStatements {
 
     private Promise<String> create(
             Statement.CreateTable create, KvTransaction transaction, SchemaSession session) {
-        TableName name = create.name();
-        QualifiedName qualified =
-                TableNames.ofNewTable(name, session.database(), session.searchPath());
-        TableDefinitions.describe(create, 0, session.settings());
-        return store.name(transaction, qualified).flatMap(entry -> {
-            long databaseId =
-                    entry.databaseId().orElseThrow(() -> TableNames.noTarget(name, qualified));
-            if (entry.tableId().isPresent() && create.isIfNotExists()) {
-                return Promise.ready("CREATE TABLE");
-            }
-            if (entry.tableId().isPresent()) {
-                throw new SqlException(
-                        SqlState.DUPLICATE_TABLE,
-                        "relation \"" + name.table() + "\" already exists",
-                        name.position());
-            }
-            // A server that has not seen the drop would resolve the name to the old table, and
-            // acknowledge writes that nobody can read.
-            Promise<?> free = entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
-            return free.flatMap(released -> store.aclOfNew(transaction, entry, session.user()))
-                    .flatMap(acl -> store.allocateId(transaction).flatMap(id -> {
-                        store.create(
-                                transaction,
-                                qualified,
-                                TableDefinitions.describe(create, id, session.settings())
-                                        .in(databaseId)
-                                        .with(acl, 1));
-                        made.add(id);
-                        return new ConstraintStatements(store, transaction, session)
-                                .addForeignKeys(create, id, made)
-                                .map(done -> "CREATE TABLE");
-                    }));
-        });
+        Promise<ColumnObjects> needed = ColumnObjects.areNeeded(create.columns())
+                ? CatalogEdit.begin(store, transaction, session, made).map(ColumnObjects::of)
+                : Promise.ready(ColumnObjects.NONE);
+        return needed.flatMap(objects -> {
+                    TableDescriptor model =
+                            TableDefinitions.describe(create, objects, session.settings());
+                    return NewObject.place(
+                                    store,
+                                    transaction,
+                                    session,
+                                    ObjectType.TABLE,
+                                    create.name(),
+                                    create.isIfNotExists())
+                            .flatMap(place -> place.isEmpty()
+                                    ? Promise.ready(true)
+                                    : objects.link(place.get().holding(model), create.columns())
+                                            .flatMap(table -> {
+                                                store.create(
+                                                        transaction, place.get().name(), table);
+                                                made.add(table.id());
+                                                return new ConstraintStatements(
+                                                                store, transaction, session)
+                                                        .addForeignKeys(create, table.id(), made)
+                                                        .map(done -> true);
+                                            }));
+                })
+                .map(done -> "CREATE TABLE");
     }
 
-    private Promise<String> drop(
-            Statement.DropTable drop, int index, KvTransaction transaction, SchemaSession session) {
-        if (index == drop.names().size()) {
-            return Promise.ready("DROP TABLE");
+    /** Answers a SHOW from {@code catalog}. */
+    public static Table show(Statement.Schema statement, CatalogSnapshot catalog, SearchPath path) {
+        if (statement instanceof ObjectStatement.Show show) {
+            return ObjectListing.show(show, catalog, path.database());
         }
-        TableName name = drop.names().get(index);
-        QualifiedName qualified = TableNames.qualify(name, session.database());
-        return store.name(transaction, qualified).flatMap(entry -> {
-            Optional<Long> id = entry.tableId();
-            if (id.isEmpty() && !drop.isIfExists()) {
-                throw entry.databaseId().isPresent()
-                        ? TableNames.undefined(name)
-                        : TableNames.inUnknownDatabase(name, qualified.database());
-            }
-            Promise<?> dropped = id.isEmpty()
-                    ? Promise.ready(true)
-                    : session.dropped()
-                            .table(transaction, qualified, id.get())
-                            .then(done -> store.drop(transaction, id.get(), qualified));
-            return dropped.flatMap(done -> drop(drop, index + 1, transaction, session));
-        });
-    }
-
-    /** Answers a SHOW from {@code catalog}, for a session whose database is {@code database}. */
-    public static Table show(Statement.Schema statement, CatalogSnapshot catalog, String database) {
         if (statement instanceof Statement.ShowDatabases) {
             return DatabaseStatements.show(catalog);
         }
         if (statement instanceof Statement.ShowTables show) {
-            return tables(TableNames.schema(catalog, database, show.from()), catalog);
+            return tables(
+                    TableNames.schema(catalog, path.database(), show.from()),
+                    show.from()
+                            .map(from -> TableNames.isDatabaseAlone(
+                                    catalog, path.database(), from.parts()))
+                            .orElse(true),
+                    catalog);
         }
         if (statement instanceof Statement.ShowCreateTable show) {
-            TableDescriptor table = TableNames.resolve(catalog, database, show.name());
-            String text = TableDefinitions.createStatement(catalog, table);
+            TableDescriptor table = TableNames.resolve(catalog, path, show.name());
+            String text = ObjectListing.createStatement(
+                    table, catalog, () -> TableDefinitions.createStatement(catalog, table));
             return new Table(
                     strings("table_name", "create_statement"),
                     List.<Object[]>of(new Object[] {table.name(), text}));
         }
         if (statement instanceof Statement.ShowConstraints show) {
             return ConstraintStatements.show(
-                    catalog, TableNames.resolve(catalog, database, show.name()));
+                    catalog, TableNames.resolve(catalog, path, show.name()));
         }
         if (statement instanceof Statement.ShowColumns show) {
-            return columns(TableNames.resolve(catalog, database, show.name()));
+            return columns(TableNames.resolve(catalog, path, show.name()));
         }
         throw new InvariantViolation("nothing to show: " + statement);
     }
 
-    private static Table tables(TableNames.Schema schema, CatalogSnapshot catalog) {
-        List<String> names = schema.isSystem()
-                ? CatalogTables.namesIn(schema.name())
-                : catalog
-                        .tables(catalog.database(schema.database())
-                                .orElseThrow()
-                                .id())
-                        .stream()
-                        .map(TableDescriptor::name)
-                        .toList();
+    /** @param isWhole whether all schemas of the database are meant */
+    private static Table tables(
+            TableNames.Schema schema, boolean isWhole, CatalogSnapshot catalog) {
         List<Object[]> rows = new ArrayList<>();
-        names.forEach(name -> rows.add(new Object[] {schema.name(), name, "table"}));
+        if (schema.isSystem()) {
+            CatalogTables.namesIn(schema.name())
+                    .forEach(name -> rows.add(new Object[] {schema.name(), name, "table"}));
+        }
+        for (TableDescriptor table :
+                catalog.tables(catalog.database(schema.database()).orElseThrow().id())) {
+            ObjectInfo info = table.info();
+            if (info.type().isRelation() && (isWhole || info.schema().equals(schema.name()))) {
+                rows.add(new Object[] {info.schema(), table.name(), info.type().word()});
+            }
+        }
         return new Table(strings("schema_name", "table_name", "type"), rows);
     }
 
@@ -191,7 +187,11 @@ public final class SchemaStatements {
                 new Output("is_hidden", SqlType.BOOL));
         List<Object[]> rows = new ArrayList<>();
         for (ColumnDescriptor column : table.columns()) {
-            Optional<String> sql = column.defaultSql();
+            if (!column.isPublic()
+                    || column.isHidden() && table.info().type() != ObjectType.TABLE) {
+                continue;
+            }
+            Optional<String> sql = column.defaultSql().map(SequenceNames::shown);
             rows.add(new Object[] {
                 column.name(),
                 column.type().toString(),

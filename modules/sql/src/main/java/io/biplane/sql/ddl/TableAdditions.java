@@ -17,6 +17,7 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -27,13 +28,15 @@ import java.util.TreeSet;
 
 /**
  * Collects what a statement adds to a table: columns, indexes and constraints. These can fail on
- * the table's rows, so the statement's other actions are deferred until they are published. Pure.
+ * the table's rows, so the statement's other actions are deferred until they are published.
  */
 @NullMarked
 final class TableAdditions {
     private final TableDescriptor before;
     private final CatalogSnapshot catalog;
     private final SchemaSession session;
+    private final ColumnObjects objects;
+    private final List<Statement.ColumnDefinition> newColumns = new ArrayList<>();
     private final TreeSet<Integer> notNull = new TreeSet<>();
     private final List<Constraint> added = new ArrayList<>();
     private final List<String> validated = new ArrayList<>();
@@ -43,11 +46,12 @@ final class TableAdditions {
     /** With all additions so far, as if they were public. */
     private TableDescriptor draft;
 
-    TableAdditions(TableDescriptor table, CatalogSnapshot catalog, SchemaSession session) {
+    TableAdditions(TableDescriptor table, CatalogEdit edit) {
         this.before = table;
         this.draft = table;
-        this.catalog = catalog;
-        this.session = session;
+        this.catalog = edit.catalog();
+        this.session = edit.session();
+        this.objects = ColumnObjects.of(edit);
     }
 
     /** Columns come first, so that constraints can name them in any order. */
@@ -104,7 +108,8 @@ final class TableAdditions {
         TableEditor.checkColumnFree(draft, name);
         TableDefinitions.checkColumnCount(draft.columns().size() + 1, name.position());
         ColumnDescriptor column = TableDefinitions.column(
-                add.column(), draft.nextColumnId(), List.of(), session.settings());
+                add.column(), draft.nextColumnId(), List.of(), objects, session.settings());
+        newColumns.add(add.column());
         List<ColumnDescriptor> columns = new ArrayList<>(draft.columns());
         columns.add(column.withNullable(true));
         draft = draft.toBuilder().columns(columns).build();
@@ -112,6 +117,11 @@ final class TableAdditions {
             notNull.add(column.id());
         }
         return true;
+    }
+
+    /** Creates the sequences of the new columns. */
+    Promise<?> link() {
+        return objects.link(draft, newColumns).then(linked -> draft = linked);
     }
 
     private void setNotNull(ColumnDescriptor column) {

@@ -14,9 +14,8 @@ import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.PendingChange.Phase;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
@@ -77,46 +76,54 @@ public final class TableChanges {
 
     /** The tables that a statement changes; none if IF EXISTS finds none. */
     public static List<TableDescriptor> targets(
-            TableChange change, CatalogSnapshot catalog, String database) {
+            TableChange change, CatalogSnapshot catalog, SearchPath path) {
         if (change instanceof TableChange.Alter alter) {
-            return table(catalog, database, alter.table(), alter.isIfExists());
+            return table(catalog, path, alter.table(), alter.isIfExists());
         }
         if (change instanceof TableChange.RenameTable rename) {
-            return table(catalog, database, rename.table(), rename.isIfExists());
+            return relation(catalog, path, rename.table(), rename.isIfExists()).stream()
+                    .toList();
         }
         if (change instanceof Statement.CreateIndex create) {
-            return table(catalog, database, create.table(), false);
+            return table(catalog, path, create.table(), false);
         }
         if (change instanceof Statement.DropIndex drop) {
-            return owner(catalog, database, drop.index(), drop.isIfExists());
+            return owner(catalog, path, drop.index(), drop.isIfExists());
         }
         if (change instanceof TableChange.RenameIndex rename) {
-            return owner(catalog, database, rename.index(), rename.isIfExists());
+            return owner(catalog, path, rename.index(), rename.isIfExists());
         }
         TableChange.Truncate truncate = (TableChange.Truncate) change;
         return ConstraintDependencies.truncated(
                 catalog,
                 truncate.tables().stream()
-                        .flatMap(name -> table(catalog, database, name, false).stream())
+                        .flatMap(name -> table(catalog, path, name, false).stream())
                         .distinct()
                         .toList(),
                 truncate.isCascade());
     }
 
     private static List<TableDescriptor> table(
-            CatalogSnapshot catalog, String database, TableName name, boolean isIfExists) {
-        Optional<TableDescriptor> table = isIfExists
-                ? IndexNames.tableIfExists(catalog, database, name)
-                : Optional.of(TableNames.resolve(catalog, database, name));
-        return table.map(found -> TableNames.changed(found, name)).stream().toList();
+            CatalogSnapshot catalog, SearchPath path, TableName name, boolean isIfExists) {
+        return relation(catalog, path, name, isIfExists)
+                .map(found -> TableNames.changed(found, name))
+                .stream()
+                .toList();
+    }
+
+    private static Optional<TableDescriptor> relation(
+            CatalogSnapshot catalog, SearchPath path, TableName name, boolean isIfExists) {
+        return isIfExists && TableNames.findIfKnown(catalog, path, name).isEmpty()
+                ? Optional.empty()
+                : Optional.of(TableNames.stored(TableNames.resolve(catalog, path, name), name));
     }
 
     private static List<TableDescriptor> owner(
             CatalogSnapshot catalog,
-            String database,
+            SearchPath path,
             TableChange.IndexName index,
             boolean isIfExists) {
-        Optional<TableDescriptor> table = IndexNames.owner(catalog, database, index);
+        Optional<TableDescriptor> table = IndexNames.owner(catalog, path, index);
         if (table.isEmpty() && !isIfExists) {
             throw IndexNames.undefined(index.name());
         }
@@ -124,7 +131,7 @@ public final class TableChanges {
     }
 
     public Promise<Outcome> begin(TableChange change) {
-        List<TableDescriptor> tables = targets(change, catalog, session.database());
+        List<TableDescriptor> tables = targets(change, catalog, session.path());
         Optional<PendingChange> other =
                 tables.stream().flatMap(table -> table.change().stream()).findFirst();
         if (other.isPresent()) {
@@ -138,9 +145,11 @@ public final class TableChanges {
         }
         TableDescriptor table = tables.get(0);
         if (change instanceof TableChange.RenameTable rename) {
-            return rename(table, rename.name());
+            return new ObjectStatements(objects())
+                    .rename(TableEditor.withPredicatesRenamed(table, "", ""), rename.name())
+                    .map(done -> new Done(true));
         }
-        TableAdditions additions = new TableAdditions(table, catalog, session);
+        TableAdditions additions = new TableAdditions(table, objects());
         if (change instanceof TableChange.Alter alter) {
             additions.addAll(alter.actions());
         } else if (change instanceof Statement.CreateIndex create) {
@@ -155,7 +164,7 @@ public final class TableChanges {
         }
         return additions.isEmpty()
                 ? edit(table, change, additions.deferred())
-                : add(additions, change);
+                : additions.link().flatMap(linked -> add(additions, change));
     }
 
     private TableEditor editor(TableDescriptor table) {
@@ -247,30 +256,8 @@ public final class TableChanges {
         return new Pending(table.id(), jobId, !pending.isAdding());
     }
 
-    private Promise<Outcome> rename(TableDescriptor table, Name name) {
-        QualifiedName old = catalog.qualifiedName(table);
-        QualifiedName renamed = new QualifiedName(old.database(), name.text());
-        return store.name(transaction, renamed).flatMap(entry -> {
-            if (entry.tableId().isPresent()) {
-                throw new SqlException(
-                        SqlState.DUPLICATE_TABLE,
-                        "relation \"" + name.text() + "\" already exists",
-                        name.position());
-            }
-            // As for CREATE TABLE: no server may still resolve the name to another table.
-            Promise<?> free = entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
-            return free.map(released -> {
-                store.drop(transaction, table.id(), old);
-                store.create(
-                        transaction,
-                        renamed,
-                        TableEditor.withPredicatesRenamed(table, "", "")
-                                .next()
-                                .name(name.text())
-                                .build());
-                return new Done(true);
-            });
-        });
+    private CatalogEdit objects() {
+        return new CatalogEdit(store, transaction, session, catalog, made);
     }
 
     /**
@@ -303,8 +290,15 @@ public final class TableChanges {
             newIds.put(index.id(), nextId);
             indexes.add(index.withId(nextId++));
         }
+        TreeMap<Long, Long> commented = new TreeMap<>(newIds);
+        commented.put(table.primaryIndexId(), table.nextIndexId());
+        emptied.info(table.info().with(table.info().comments().withIndexIds(commented)));
         store.change(transaction, emptied.indexes(indexes).nextIndexId(nextId).build());
         transaction.delete(CatalogKeys.unleasable(store.tenantPrefix(), table.id()));
-        return session.dropped().replaced(transaction, table.id(), newIds);
+        return session.dropped()
+                .replaced(transaction, table.id(), newIds)
+                .flatMap(done -> restartsIdentity
+                        ? new SequenceStatements(objects()).restartOwnedBy(table)
+                        : Promise.ready(true));
     }
 }

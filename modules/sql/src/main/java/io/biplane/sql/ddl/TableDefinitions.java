@@ -1,11 +1,13 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -13,7 +15,6 @@ import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.pgcatalog.ConstraintText;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextSettings;
-import io.biplane.sql.typing.TypeNames;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,8 @@ final class TableDefinitions {
      * The descriptor of the table that {@code create} describes, without its foreign keys; 42701,
      * 42703, 42804 and so on if it cannot be.
      */
-    static TableDescriptor describe(Statement.CreateTable create, long id, TextSettings settings) {
+    static TableDescriptor describe(
+            Statement.CreateTable create, ColumnObjects objects, TextSettings settings) {
         List<ColumnDescriptor> columns = new ArrayList<>();
         checkColumnCount(create.columns().size(), create.name().position());
         for (Statement.ColumnDefinition definition : create.columns()) {
@@ -42,21 +44,13 @@ final class TableDefinitions {
                         "duplicate column name: \"" + definition.name().text() + "\"",
                         definition.name().position());
             }
-            columns.add(column(definition, columns.size() + 1, create.primaryKey(), settings));
+            columns.add(
+                    column(definition, columns.size() + 1, create.primaryKey(), objects, settings));
         }
         List<Integer> keyOrdinals = keyOrdinals(create, columns);
-        if (keyOrdinals.isEmpty()) {
-            keyOrdinals = List.of(columns.size());
-            columns.add(new ColumnDescriptor(
-                    columns.size() + 1,
-                    ordinal(columns, ROW_ID) < 0 ? ROW_ID : ROW_ID + "_1",
-                    SqlType.INT8,
-                    false,
-                    true,
-                    Optional.of("unique_rowid()")));
-        }
-        TableDescriptor table =
-                new TableDescriptor(id, 1, create.name().table(), columns, keyOrdinals);
+        TableDescriptor table = keyOrdinals.isEmpty()
+                ? keyless(create.name(), columns)
+                : new TableDescriptor(0, 1, create.name().table(), columns, keyOrdinals);
         for (ConstraintDefinition constraint : create.constraints()) {
             if (constraint instanceof ConstraintDefinition.PrimaryKey key
                     && key.name().isPresent()) {
@@ -77,6 +71,19 @@ final class TableDefinitions {
         return table;
     }
 
+    /** A table with these columns and a hidden key. */
+    static TableDescriptor keyless(Query.TableName name, List<ColumnDescriptor> visible) {
+        List<ColumnDescriptor> columns = new ArrayList<>(visible);
+        columns.add(new ColumnDescriptor(
+                columns.size() + 1,
+                ordinal(columns, ROW_ID) < 0 ? ROW_ID : ROW_ID + "_1",
+                SqlType.INT8,
+                false,
+                true,
+                Optional.of("unique_rowid()")));
+        return new TableDescriptor(0, 1, name.table(), columns, List.of(visible.size()));
+    }
+
     static void checkColumnCount(int count, int position) {
         if (count > COLUMNS_MAX) {
             throw new SqlException(
@@ -90,14 +97,15 @@ final class TableDefinitions {
             Statement.ColumnDefinition definition,
             int id,
             List<Name> primaryKey,
+            ColumnObjects objects,
             TextSettings settings) {
         String name = definition.name().text();
         boolean isKey = primaryKey.stream().anyMatch(key -> key.text().equals(name));
         ColumnDescriptor column = new ColumnDescriptor(
                 id,
                 name,
-                TypeNames.resolve(definition.type()),
-                !definition.isNotNull() && !isKey,
+                objects.type(definition),
+                !definition.isNotNull() && !isKey && !ColumnObjects.hasSequence(definition),
                 false,
                 Optional.empty());
         return definition
@@ -141,11 +149,14 @@ final class TableDefinitions {
 
     /** Text that creates the same table, in CockroachDB's layout. */
     static String createStatement(CatalogSnapshot catalog, TableDescriptor table) {
-        StringBuilder text = new StringBuilder("CREATE TABLE public.");
-        text.append(Unparser.name(table.name())).append(" (\n");
+        StringBuilder text = new StringBuilder("CREATE TABLE ");
+        text.append(ObjectListing.name(table)).append(" (\n");
         for (ColumnDescriptor column : table.columns()) {
-            if (!column.isHidden()) {
-                text.append("\t").append(columnText(column)).append(",\n");
+            if (column.isPublic() && !column.isHidden()) {
+                text.append("\t")
+                        .append(columnText(column))
+                        .append(ObjectListing.source(table, column, catalog))
+                        .append(",\n");
             }
         }
         List<String> keys = new ArrayList<>();
@@ -155,7 +166,9 @@ final class TableDefinitions {
             rest.add("CONSTRAINT " + Unparser.name(table.primaryKeyName()) + " PRIMARY KEY ("
                     + String.join(", ", keys) + ")");
         }
-        table.indexes().forEach(index -> rest.add(IndexDefinitions.text(table, index)));
+        table.indexes().stream()
+                .filter(IndexDescriptor::isReadable)
+                .forEach(index -> rest.add(IndexDefinitions.text(table, index)));
         table.constraints()
                 .all()
                 .forEach(one -> rest.add("CONSTRAINT " + Unparser.name(one.name()) + " "
@@ -174,7 +187,6 @@ final class TableDefinitions {
 
     private static String columnText(ColumnDescriptor column) {
         return Unparser.name(column.name()) + " " + column.type()
-                + (column.isNullable() ? " NULL" : " NOT NULL")
-                + column.defaultSql().map(sql -> " DEFAULT " + sql).orElse("");
+                + (column.isNullable() ? " NULL" : " NOT NULL");
     }
 }

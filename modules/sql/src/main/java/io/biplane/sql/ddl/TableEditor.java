@@ -18,9 +18,11 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.typing.TypeNames;
+import io.biplane.sql.typing.UserTypes;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Makes the next version of a table, and of the tables that depend on it, in one transaction. It
@@ -113,8 +116,12 @@ final class TableEditor {
             renameColumn(rename.column(), rename.name());
         } else if (action instanceof TableChange.SetDefault set) {
             ColumnDescriptor column = column(table, set.column());
+            checkNoIdentity(column, set.column());
             replace(column.withDefault(set.value()
-                    .map(value -> Binder.defaultSql(value, column, session.settings()))));
+                    .map(value -> objects()
+                            .withSequencesResolved(
+                                    Binder.defaultSql(value, column, session.settings()),
+                                    table.databaseId()))));
         } else if (action instanceof TableChange.DropNotNull drop) {
             dropNotNull(drop.column());
         } else if (action instanceof TableChange.SetType set) {
@@ -151,6 +158,28 @@ final class TableEditor {
         }
     }
 
+    private CatalogEdit objects() {
+        return new CatalogEdit(store, transaction, session, catalog(), new TreeSet<>());
+    }
+
+    /** Drops the sequences of the columns that the edits have removed. */
+    Promise<Boolean> dropOrphanedSequences() {
+        return table.columns().size()
+                        == read.table(table.id()).orElseThrow().columns().size()
+                ? Promise.ready(true)
+                : new ObjectDependencies(objects()).dropOrphans(table);
+    }
+
+    private void checkNoIdentity(ColumnDescriptor column, Name name) {
+        if (table.info().isIdentity(column.id())) {
+            throw new SqlException(
+                    SqlState.SYNTAX_ERROR,
+                    "column \"" + column.name() + "\" of relation \"" + table.name()
+                            + "\" is an identity column",
+                    name.position());
+        }
+    }
+
     private int ordinal(ColumnDescriptor column) {
         return table.ordinalOfId(column.id()).orElseThrow();
     }
@@ -172,6 +201,9 @@ final class TableEditor {
         if (table.isKeyColumn(ordinal)) {
             throw keyIsFixed("dropping a column of the primary key", name);
         }
+        new ObjectDependencies(objects())
+                .dropColumn(table, column, isCascade)
+                .forEach(this::replace);
         ConstraintDependencies.dropColumn(catalog(), table, column.id(), isCascade)
                 .forEach(this::replace);
         for (IndexDescriptor index : table.indexes()) {
@@ -204,6 +236,7 @@ final class TableEditor {
     private void renameColumn(Name old, Name name) {
         ColumnDescriptor column = column(table, old);
         checkColumnFree(table, name);
+        new ObjectDependencies(objects()).checkUnusedByViews(table, Optional.of(column), "rename");
         replace(column.withName(name.text()));
         table = withPredicatesRenamed(
                 ConstraintDependencies.renameColumn(table, old.text(), name.text()),
@@ -230,6 +263,7 @@ final class TableEditor {
                     "column \"" + name.text() + "\" is in a primary key",
                     name.position());
         }
+        checkNoIdentity(column, name);
         if (column.isNullable()) {
             return;
         }
@@ -246,7 +280,7 @@ final class TableEditor {
     private void setType(TableChange.SetType set) {
         ColumnDescriptor column = column(table, set.column());
         SqlType from = column.type();
-        SqlType to = TypeNames.resolve(set.type());
+        SqlType to = ColumnObjects.of(objects()).type(set.type());
         boolean isStoredAlike = from.kind().equals(to.kind())
                 || (from.kind().category() == to.kind().category()
                         && Types.isSame(from.kind(), to.kind()));
@@ -262,13 +296,15 @@ final class TableEditor {
                             set.column().position())
                     .toException();
         }
+        new ObjectDependencies(objects())
+                .checkUnusedByViews(table, Optional.of(column), "alter the type of");
         replace(column.withType(to));
     }
 
     /** Whether USING only names the column, or casts it to the new type. */
     private static boolean isColumn(Expr using, ColumnDescriptor column, SqlType type) {
         return using instanceof Expr.Cast cast
-                ? TypeNames.resolve(cast.type()).equals(type)
+                ? TypeNames.resolve(cast.type(), UserTypes.among(List.of(type))).equals(type)
                         && isColumn(cast.operand(), column, type)
                 : using instanceof Expr.ColumnName name && name.column().equals(column.name());
     }

@@ -34,6 +34,17 @@ public enum Unsupported {
     ARRAY_DIMENSIONS("an array of several dimensions", "Keep the inner arrays in rows, or JSONB."),
     TYPE("type %s", "Use one of the types that docs/sql.md lists."),
     TABLE_ELEMENT("%s in CREATE TABLE", "Leave it out and check in the application."),
+    OTHER_USER_TYPE("a type other than an enum", "Use separate columns, or JSONB."),
+    TYPE_CASCADE("dropping a type that table %s uses", "Drop or change the column first."),
+    RENAME_OF("renaming %s", "Create a new type, and copy the values into a new column."),
+    OTHER_DATABASE("a reference to %s of another database", "Create both objects in one database."),
+    IDENTITY_OWNER("changing the owner of an identity sequence", "Use a SERIAL column."),
+    SEQUENCE_HERE("%s() here", "Call it in a query or a change of rows."),
+    VIEW_CHANGE("changing rows through view %s", "Change the table that it reads."),
+    COMMENT_ON("COMMENT ON %s", "Leave it out."),
+    SCHEMA_DEFAULTS(
+            "default privileges in a schema other than public",
+            "Leave out IN SCHEMA, or use GRANT ... ON ALL TABLES IN SCHEMA."),
     DATABASE_OPTION(
             "%s in CREATE DATABASE",
             "Leave it out: databases use UTF8 and the C locale, and have no owner."),

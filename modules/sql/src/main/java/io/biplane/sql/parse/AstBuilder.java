@@ -8,6 +8,7 @@ import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.types.enums.EnumKind;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 
@@ -46,6 +47,9 @@ final class AstBuilder {
         }
         if (kind instanceof BiplaneSqlParser.WithChangeContext with) {
             return changes.withChange(with);
+        }
+        if (kind instanceof BiplaneSqlParser.ObjectStatementContext object) {
+            return new ObjectBuilder(exprs).statement(object);
         }
         if (kind instanceof BiplaneSqlParser.CreateTableContext create) {
             return new TableBuilder(exprs).create(create);
@@ -219,12 +223,20 @@ final class AstBuilder {
         for (BiplaneSqlParser.SettingValueContext part : context.settingValue()) {
             isDefault |= part.DEFAULT() != null;
             value.append(value.isEmpty() ? "" : ", ")
-                    .append(part.DEFAULT() != null ? "" : ControlBuilder.settingText(part));
+                    .append(part.DEFAULT() != null ? "" : settingText(variable, part));
         }
         // TIME ZONE LOCAL is the default, the other LOCAL is how long the value holds.
         boolean isLocal = context.getChild(1).getText().equalsIgnoreCase("local");
         return new Statement.SetVariable(
                 variable, isDefault ? Optional.empty() : Optional.of(value.toString()), isLocal);
+    }
+
+    /** A schema keeps the quotes that its case needs. A string may also be a whole path. */
+    private static String settingText(Name variable, BiplaneSqlParser.SettingValueContext part) {
+        String text = ControlBuilder.settingText(part);
+        boolean isPath = part.string() != null
+                && (text.isEmpty() || text.contains(",") || text.contains("\""));
+        return variable.text().equals("search_path") && !isPath ? EnumKind.quoted(text) : text;
     }
 
     private static Name variable(BiplaneSqlParser.SessionSettingContext context) {

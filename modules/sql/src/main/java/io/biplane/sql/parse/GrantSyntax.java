@@ -60,7 +60,7 @@ final class GrantSyntax {
         if (!Names.text(context.kind).equals("tables")) {
             throw SqlError.unsupported(
                             "ALTER DEFAULT PRIVILEGES ON " + context.kind.getText(),
-                            "Only TABLES can be created in a database.",
+                            "Use GRANT ... ON ALL SEQUENCES IN SCHEMA. Whoever may write a table may use the sequences of its columns.",
                             Names.position(context.kind))
                     .toException();
         }
@@ -82,7 +82,13 @@ final class GrantSyntax {
                 context.DATABASE() != null
                         ? databases(List.of(context.database))
                         : named(
-                                context.SCHEMA() != null ? ObjectKind.SCHEMA : ObjectKind.TABLE,
+                                context.SCHEMA() != null
+                                        ? ObjectKind.SCHEMA
+                                        : context.SEQUENCE() != null
+                                                ? ObjectKind.SEQUENCE
+                                                : context.TYPE() != null
+                                                        ? ObjectKind.TYPE
+                                                        : ObjectKind.TABLE,
                                 List.of(context.tableName()),
                                 false),
                 owner);
@@ -91,6 +97,9 @@ final class GrantSyntax {
     private static PrivilegeStatement.Target target(BiplaneSqlParser.GrantTargetContext context) {
         if (context.DATABASE() != null) {
             return databases(context.name());
+        }
+        if (context.SEQUENCE() != null || context.SEQUENCES() != null) {
+            return named(ObjectKind.SEQUENCE, context.tableName(), context.ALL() != null);
         }
         if (context.SCHEMA() != null) {
             boolean isAll = context.ALL() != null;
@@ -149,6 +158,10 @@ final class GrantSyntax {
     }
 
     private static String text(PrivilegeStatement.Target target) {
+        if (target.kind() == ObjectKind.SEQUENCE && target.names().get(0).isWildcard()) {
+            return "ALL SEQUENCES IN SCHEMA "
+                    + Unparser.list(target.names(), pattern -> Unparser.table(pattern.name()));
+        }
         return target.kind() + " "
                 + String.join(
                         ", ",

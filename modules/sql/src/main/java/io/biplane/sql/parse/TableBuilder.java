@@ -129,7 +129,10 @@ final class TableBuilder {
                             Names.position(context))
                     .toException();
         }
-        return new Statement.Identity(context.always != null, Names.position(context));
+        return new Statement.Identity(
+                context.always != null,
+                new ObjectBuilder(exprs).options(context.sequenceOption()),
+                Names.position(context));
     }
 
     ConstraintDefinition constraint(BiplaneSqlParser.TableConstraintContext context) {

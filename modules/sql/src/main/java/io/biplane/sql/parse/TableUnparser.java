@@ -18,7 +18,10 @@ final class TableUnparser {
     }
 
     private static String identity(Statement.Identity identity) {
-        return " GENERATED " + (identity.isAlways() ? "ALWAYS" : "BY DEFAULT") + " AS IDENTITY";
+        return " GENERATED " + (identity.isAlways() ? "ALWAYS" : "BY DEFAULT") + " AS IDENTITY"
+                + (identity.options().isEmpty()
+                        ? ""
+                        : " (" + ObjectUnparser.options(identity.options()).strip() + ")");
     }
 
     static String constraint(ConstraintDefinition constraint) {

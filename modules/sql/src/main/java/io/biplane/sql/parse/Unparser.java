@@ -7,6 +7,7 @@ import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
@@ -98,6 +99,9 @@ public final class Unparser {
     }
 
     private static String schema(Statement.Schema schema) {
+        if (schema instanceof ObjectStatement object) {
+            return ObjectUnparser.unparse(object);
+        }
         if (schema instanceof PrivilegeStatement privileges) {
             return GrantSyntax.unparse(privileges);
         }

@@ -29,25 +29,12 @@ final class UnsupportedStatements {
 
     static final List<Group> GROUPS = List.of(
             new Group(
-                    "A database has a fixed name, no options, and one schema, public.",
+                    "A database has a fixed name and no options.",
                     "alter database",
-                    "create schema",
-                    "drop schema",
-                    "show create database",
-                    "show schemas"),
+                    "show create database"),
+            new Group("Create a schema of the new name, and its objects in it.", "alter schema"),
             new Group("Use REASSIGN OWNED, REVOKE and DROP TABLE.", "drop owned"),
             new Group("Connect as that user, or GRANT the role to this one.", "set role"),
-            new Group(
-                    "Use unique_rowid() for ids.",
-                    "alter sequence",
-                    "create sequence",
-                    "drop sequence",
-                    "show sequences"),
-            new Group(
-                    "Write the view's query where it is read, or name it by WITH.",
-                    "alter view",
-                    "create view",
-                    "drop view"),
             new Group(
                     "The planner goes by rules and needs no statistics.",
                     "create statistics",
@@ -58,8 +45,7 @@ final class UnsupportedStatements {
                     "export",
                     "import"),
             new Group("Create an ordinary index.", "create inverted"),
-            new Group(
-                    "Use STRING, and check values in the application.", "create type", "drop type"),
+            new Group("Use CREATE VIEW or CREATE TABLE AS.", "create materialized"),
             new Group("Leave it out: constraints are checked at once.", "set constraints"),
             new Group(
                     "Ask by SELECT from time to time: there are no notifications.",
@@ -74,7 +60,6 @@ final class UnsupportedStatements {
             new Group("SHOW CREATE TABLE has them.", "show indexes"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",
-                    "comment",
                     "create changefeed",
                     "show range"));
 

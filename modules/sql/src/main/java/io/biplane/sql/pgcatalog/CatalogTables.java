@@ -2,6 +2,7 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
@@ -160,6 +161,16 @@ public final class CatalogTables {
                     return whole;
                 })
                 .toList();
+    }
+
+    /** The table whose descriptor has {@code id}. */
+    public static Optional<TableDescriptor> withId(long id) {
+        return Optional.ofNullable(BY_OID.get(-id)).map(SystemTable::descriptor);
+    }
+
+    /** The schema by which a query names a system table. */
+    public static String schemaOf(TableDescriptor table) {
+        return isSchema(of(table).schema()) ? of(table).schema() : Securable.SCHEMA;
     }
 
     static SystemTable of(TableDescriptor table) {

@@ -35,7 +35,11 @@ public final class ConstraintText {
     private static String foreignKey(Reference reference, UnaryOperator<String> quoted) {
         Constraint.ForeignKey key = reference.key();
         return "FOREIGN KEY " + columns(reference.child(), reference.childOrdinals(), quoted)
-                + " REFERENCES " + quoted.apply(reference.parent().name())
+                + " REFERENCES "
+                + (reference.parent().info().schema().equals(Relations.PUBLIC)
+                        ? ""
+                        : quoted.apply(reference.parent().info().schema()) + ".")
+                + quoted.apply(reference.parent().name())
                 + columns(reference.parent(), reference.parentOrdinals(), quoted)
                 + (key.isMatchFull() ? " MATCH FULL" : "")
                 + (key.onUpdate() == Action.NO_ACTION

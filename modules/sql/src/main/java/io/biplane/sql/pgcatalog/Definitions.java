@@ -2,13 +2,16 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.scalar.PostgresKeywords;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.enums.EnumKind;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What is in the catalog, as PostgreSQL writes it. Source: {@code ruleutils.c},
@@ -29,7 +32,10 @@ final class Definitions {
                 .append(index.isUnique() ? "UNIQUE INDEX " : "INDEX ")
                 .append(PostgresKeywords.quoted(relation.name()))
                 .append(" ON ")
-                .append(isPretty ? "" : relation.schema() + ".")
+                .append(
+                        isPretty && relation.schema().equals(Relations.PUBLIC)
+                                ? ""
+                                : EnumKind.quoted(relation.schema()) + ".")
                 .append(PostgresKeywords.quoted(table.name()))
                 .append(" USING btree (");
         List<String> key = new ArrayList<>();
@@ -69,11 +75,13 @@ final class Definitions {
         return PostgresKeywords.quoted(table.column(ordinal).name());
     }
 
-    /** A column's DEFAULT; PostgreSQL tells the type of text. */
-    static String defaultOf(ColumnDescriptor column) {
-        String sql = column.defaultSql().orElseThrow();
-        boolean isText = sql.matches("'([^']|'')*'");
-        return isText ? sql + "::" + column.type().kind().standardName() : sql;
+    /** A column's DEFAULT; PostgreSQL tells the type of text. An identity column has none. */
+    static Optional<String> defaultOf(TableDescriptor table, ColumnDescriptor column) {
+        return column.defaultSql()
+                .filter(sql -> !table.info().isIdentity(column.id()))
+                .map(sql -> sql.matches("'([^']|'')*'")
+                        ? sql + "::" + column.type().kind().standardName()
+                        : SequenceNames.shown(sql));
     }
 
     private static String pseudoType(long oid) {

@@ -1,6 +1,9 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.ObjectInfo;
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.SequenceDefinition;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.types.Null;
@@ -8,6 +11,7 @@ import io.biplane.sql.types.SqlType;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Rows of {@code information_schema}: the standard's view of the same things. Source: PostgreSQL 15
@@ -36,7 +40,7 @@ final class InformationRows {
 
     static void schemata(SystemCatalog catalog, RowWriter out) {
         out.columns("catalog_name", "schema_name", "schema_owner");
-        ServerRows.schemas()
+        catalog.schemas()
                 .forEach(name -> out.row(
                         database(catalog),
                         name,
@@ -52,14 +56,16 @@ final class InformationRows {
                 "is_insertable_into",
                 "is_typed");
         for (Relation relation : catalog.relations().all()) {
-            if (!relation.isIndex()) {
+            if (!relation.isIndex() && !RelationRows.kind(relation).equals("S")) {
                 boolean isView = RelationRows.kind(relation).equals("v");
                 out.row(
                         database(catalog),
                         relation.schema(),
                         relation.name(),
                         isView ? "VIEW" : "BASE TABLE",
-                        relation.isSystem() ? NO : YES,
+                        relation.isSystem() || relation.table().info().view().isPresent()
+                                ? NO
+                                : YES,
                         NO);
             }
         }
@@ -92,9 +98,14 @@ final class InformationRows {
                 "is_identity",
                 "identity_cycle",
                 "is_generated",
-                "is_updatable");
+                "is_updatable",
+                "identity_generation",
+                "identity_start",
+                "identity_increment",
+                "identity_maximum",
+                "identity_minimum");
         for (Relation relation : catalog.relations().all()) {
-            if (!relation.isIndex()) {
+            if (!relation.isIndex() && !RelationRows.kind(relation).equals("S")) {
                 for (RelationRows.Attribute attribute : RelationRows.columns(relation)) {
                     column(catalog, relation, attribute, out);
                 }
@@ -112,6 +123,12 @@ final class InformationRows {
         TypeFacts facts = TypeFacts.of(type.kind());
         boolean isText = facts.textBytes() != Null.NULL;
         boolean isDecimal = facts.radix().equals(10L);
+        ObjectInfo info = relation.table().info();
+        Optional<SequenceDefinition> identity = info.isIdentity(column.id())
+                ? ObjectLinks.ownedBy(catalog.snapshot(), relation.table(), column.id()).stream()
+                        .findFirst()
+                        .flatMap(sequence -> sequence.info().sequence())
+                : Optional.empty();
         // Only NAME has a collation of its own.
         boolean hasCollation =
                 facts.collation() != 0 && facts.collation() != ObjectIds.DEFAULT_COLLATION;
@@ -121,11 +138,15 @@ final class InformationRows {
                 relation.name(),
                 column.name(),
                 attribute.number(),
-                column.defaultSql().isPresent() ? Definitions.defaultOf(column) : Null.NULL,
+                Definitions.defaultOf(relation.table(), column)
+                        .<Object>map(sql -> sql)
+                        .orElse(Null.NULL),
                 column.isNullable() ? YES : NO,
                 facts.element() != 0 && facts.category().equals("A")
                         ? "ARRAY"
-                        : type.kind().standardName(),
+                        : type.kind().isUserDefined()
+                                ? "USER-DEFINED"
+                                : type.kind().standardName(),
                 isText && type.width() > 0 ? type.width() : Null.NULL,
                 isText && type.width() > 0 ? type.width() * CHARACTER_BYTES_MAX : facts.textBytes(),
                 isDecimal && type.width() > 0 ? type.width() : facts.precision(),
@@ -138,14 +159,24 @@ final class InformationRows {
                 hasCollation ? CatalogTables.CATALOG_SCHEMA : Null.NULL,
                 hasCollation ? "C" : Null.NULL,
                 database(catalog),
-                CatalogTables.CATALOG_SCHEMA,
+                facts.schema(),
                 facts.name(),
                 Integer.toString(attribute.number()),
                 NO,
-                NO,
-                NO,
+                identity.isPresent() ? YES : NO,
+                identity.filter(SequenceDefinition::isCycle).isPresent() ? YES : NO,
                 "NEVER",
-                relation.isSystem() ? NO : YES);
+                relation.isSystem() || info.view().isPresent() ? NO : YES,
+                text(identity.map(
+                        any -> info.isAlwaysIdentity(column.id()) ? "ALWAYS" : "BY DEFAULT")),
+                text(identity.map(SequenceDefinition::start)),
+                text(identity.map(SequenceDefinition::increment)),
+                text(identity.map(SequenceDefinition::max)),
+                text(identity.map(SequenceDefinition::min)));
+    }
+
+    private static Object text(Optional<?> value) {
+        return value.<Object>map(Object::toString).orElse(Null.NULL);
     }
 
     static void views(SystemCatalog catalog, RowWriter out) {
@@ -155,10 +186,18 @@ final class InformationRows {
                 "table_name",
                 "check_option",
                 "is_updatable",
-                "is_insertable_into");
+                "is_insertable_into",
+                "view_definition");
         for (Relation relation : catalog.relations().all()) {
             if (RelationRows.kind(relation).equals("v")) {
-                out.row(database(catalog), relation.schema(), relation.name(), "NONE", NO, NO);
+                out.row(
+                        database(catalog),
+                        relation.schema(),
+                        relation.name(),
+                        "NONE",
+                        NO,
+                        NO,
+                        text(ObjectRows.viewText(relation)));
             }
         }
     }
@@ -175,7 +214,9 @@ final class InformationRows {
                 "is_grantable",
                 "with_hierarchy");
         for (Relation relation : catalog.relations().all()) {
-            if (!relation.isSystem() && !relation.isIndex()) {
+            if (!relation.isSystem()
+                    && !relation.isIndex()
+                    && !RelationRows.kind(relation).equals("S")) {
                 Acl acl = relation.table().acl();
                 acl.with(Collections.singletonMap(acl.owner(), PrivilegeSet.EVERYTHING))
                         .grants()

@@ -95,7 +95,7 @@ public record ListedConstraint(
     }
 
     static String schemaOf(TableDescriptor table) {
-        return Relations.PUBLIC;
+        return table.info().schema();
     }
 
     ListedConstraint withNextOid() {

@@ -1,5 +1,7 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.types.Kind;
+
 /**
  * Object ids. Those of the system are PostgreSQL's. Those of tables and what belongs to them come
  * from the ids in their descriptors alone, so every node gives the same, after any restart.
@@ -22,7 +24,7 @@ public final class ObjectIds {
      * Above all that the system has. Clients take what is below 16,384 for the system's; a round
      * number lets the table's own id be seen. Source: PostgreSQL {@code access/transam.h}.
      */
-    private static final long FIRST_TABLE = 100_000;
+    private static final long FIRST_TABLE = Kind.FIRST_USER_OID;
 
     /** Half way up, where no table gets. */
     private static final long FIRST_PART = 1L << 30;
@@ -31,6 +33,11 @@ public final class ObjectIds {
     private static final long FIRST_NAMED = 0xC000_0000L;
 
     private ObjectIds() {}
+
+    /** The inverse of {@link #table}. */
+    static long tableId(long oid) {
+        return oid - FIRST_TABLE;
+    }
 
     /** A user's table by its descriptor's id. */
     public static long table(long tableId) {

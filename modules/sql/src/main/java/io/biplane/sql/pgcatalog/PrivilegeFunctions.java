@@ -2,6 +2,7 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.Securable;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.Acl;
@@ -52,7 +53,7 @@ final class PrivilegeFunctions {
     static Object onSchema(SystemCatalog catalog, Object[] arguments) {
         Object named = arguments[arguments.length - 2];
         long oid = named instanceof String name
-                ? ServerRows.schemaOid(name)
+                ? catalog.schemaOid(name)
                         .orElseThrow(() ->
                                 SystemCatalog.unknown(SqlState.INVALID_SCHEMA_NAME, "schema", name))
                 : (Long) named;
@@ -61,15 +62,20 @@ final class PrivilegeFunctions {
                 arguments,
                 1,
                 ObjectKind.SCHEMA,
-                ServerRows.schema(oid).map(name -> ofSchema(catalog, name)));
+                catalog.schema(oid).map(name -> ofSchema(catalog, name)));
     }
 
     static Acl ofSchema(SystemCatalog catalog, String schema) {
-        return schema.equals(Securable.SCHEMA) ? catalog.database().access().schema() : READABLE;
+        return schema.equals(Securable.SCHEMA)
+                ? catalog.database().access().schema()
+                : catalog.snapshot()
+                        .schema(catalog.database().id(), schema)
+                        .map(TableDescriptor::acl)
+                        .orElse(READABLE);
     }
 
     /** @param width arguments that name the object. A column has the privileges of its table. */
-    static Object onTable(SystemCatalog catalog, Object[] arguments, int width) {
+    static Object onTable(SystemCatalog catalog, Object[] arguments, int width, ObjectKind kind) {
         Object named = arguments[arguments.length - 1 - width];
         Optional<Relation> relation = named instanceof String name
                 ? Optional.of(catalog.relationNamed(name)
@@ -80,7 +86,7 @@ final class PrivilegeFunctions {
                 catalog,
                 arguments,
                 width,
-                ObjectKind.TABLE,
+                kind,
                 relation.map(
                         found -> found.isSystem() ? READABLE : found.table().acl()));
     }

@@ -3,6 +3,7 @@ package io.biplane.sql.pgcatalog;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
@@ -45,7 +46,9 @@ final class RelationRows {
                     relation.name(),
                     relation.schemaOid(),
                     SqlRole.oidOf(relation.table().acl().owner()),
-                    isView ? 0 : relation.isIndex() ? ObjectIds.BTREE : ObjectIds.HEAP,
+                    isView || kind(relation).equals("S")
+                            ? 0
+                            : relation.isIndex() ? ObjectIds.BTREE : ObjectIds.HEAP,
                     isView ? 0 : relation.oid(),
                     relation.isIndex() ? 0.0 : -1.0,
                     !catalog.relations().indexesOf(relation).isEmpty(),
@@ -54,7 +57,7 @@ final class RelationRows {
                     columns(relation).size(),
                     isView,
                     true,
-                    relation.isIndex() || relation.isSystem() ? "n" : "d",
+                    relation.isSystem() || !kind(relation).equals("r") ? "n" : "d",
                     constraints.checks().size(),
                     // psql looks for foreign keys only where there are triggers.
                     constraints.wasReferenced() || !constraints.foreignKeys().isEmpty());
@@ -65,7 +68,10 @@ final class RelationRows {
         if (relation.isSystem()) {
             return CatalogTables.of(relation.table()).isView() ? "v" : "r";
         }
-        return relation.isIndex() ? "i" : "r";
+        ObjectType type = relation.table().info().type();
+        return relation.isIndex()
+                ? "i"
+                : type == ObjectType.VIEW ? "v" : type == ObjectType.SEQUENCE ? "S" : "r";
     }
 
     /** A column as {@code pg_attribute} numbers it. */
@@ -105,7 +111,8 @@ final class RelationRows {
                 "attnotnull",
                 "atthasdef",
                 "attislocal",
-                "attcollation");
+                "attcollation",
+                "attidentity");
         for (Relation relation : catalog.relations().all()) {
             for (Attribute attribute : columns(relation)) {
                 ColumnDescriptor column = attribute.column();
@@ -124,9 +131,16 @@ final class RelationRows {
                         type.alignment(),
                         type.storage(),
                         !relation.isIndex() && !column.isNullable(),
-                        !relation.isIndex() && column.defaultSql().isPresent(),
+                        !relation.isIndex()
+                                && Definitions.defaultOf(relation.table(), column)
+                                        .isPresent(),
                         true,
-                        type.collation());
+                        type.collation(),
+                        relation.isIndex() || !relation.table().info().isIdentity(column.id())
+                                ? ""
+                                : relation.table().info().isAlwaysIdentity(column.id())
+                                        ? "a"
+                                        : "d");
             }
         }
     }
@@ -137,13 +151,12 @@ final class RelationRows {
                 catalog.snapshot().tables(catalog.database().id())) {
             for (int ordinal : table.visibleOrdinals()) {
                 ColumnDescriptor column = table.column(ordinal);
-                if (column.defaultSql().isPresent()) {
-                    out.row(
-                            ObjectIds.part(table.id(), column.id()),
-                            ObjectIds.table(table.id()),
-                            column.id(),
-                            Definitions.defaultOf(column));
-                }
+                Definitions.defaultOf(table, column)
+                        .ifPresent(sql -> out.row(
+                                ObjectIds.part(table.id(), column.id()),
+                                ObjectIds.table(table.id()),
+                                column.id(),
+                                sql));
             }
         }
     }
@@ -245,10 +258,14 @@ final class RelationRows {
     }
 
     static void views(SystemCatalog catalog, RowWriter out) {
-        out.columns("schemaname", "viewname", "viewowner");
+        out.columns("schemaname", "viewname", "viewowner", "definition");
         for (Relation relation : catalog.relations().all()) {
             if (kind(relation).equals("v")) {
-                out.row(relation.schema(), relation.name(), Roles.ROOT);
+                out.row(
+                        relation.schema(),
+                        relation.name(),
+                        relation.table().acl().owner(),
+                        text(ObjectRows.viewText(relation)));
             }
         }
     }

@@ -23,8 +23,15 @@ final class Relations {
 
     Relations(Collection<TableDescriptor> tables) {
         for (TableDescriptor table : tables) {
+            if (!table.info().type().isRelation()) {
+                continue;
+            }
             add(new Relation(
-                    ObjectIds.table(table.id()), table.name(), PUBLIC, table, Optional.empty()));
+                    ObjectIds.table(table.id()),
+                    table.name(),
+                    table.info().schema(),
+                    table,
+                    Optional.empty()));
             indexes(table).forEach(this::add);
         }
         for (SystemTable table : CatalogTables.all()) {
@@ -56,7 +63,7 @@ final class Relations {
             indexes.add(new Relation(
                     ObjectIds.part(table.id(), table.primaryIndexId()),
                     table.primaryKeyName(),
-                    PUBLIC,
+                    table.info().schema(),
                     table,
                     Optional.of(new Index(true, true, key, List.of(), Optional.empty(), true))));
         }
@@ -64,7 +71,7 @@ final class Relations {
             indexes.add(new Relation(
                     ObjectIds.part(table.id(), index.id()),
                     index.name(),
-                    PUBLIC,
+                    table.info().schema(),
                     table,
                     Optional.of(new Index(
                             false,

@@ -1,71 +1,25 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.types.style.ClientEncoding;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.TreeMap;
 
 /** Rows about the virtual cluster as a whole: databases, schemas, variables, descriptions. */
 final class ServerRows {
     /** UTF8 among PostgreSQL's encodings. Source: {@code pg_wchar.h}. */
     static final int UTF8 = (int) ClientEncoding.UTF8.id();
 
-    /** What there is to say of a schema. Source: {@code pg_namespace.dat}. */
-    private record Schema(long oid, String name, Optional<String> description) {}
-
-    private static final List<Schema> SCHEMAS = List.of(
-            new Schema(
-                    ObjectIds.CATALOG_SCHEMA,
-                    CatalogTables.CATALOG_SCHEMA,
-                    Optional.of("system catalog schema")),
-            new Schema(
-                    ObjectIds.PUBLIC_SCHEMA,
-                    Relations.PUBLIC,
-                    Optional.of("standard public schema")),
-            new Schema(
-                    ObjectIds.INFORMATION_SCHEMA,
-                    CatalogTables.INFORMATION_SCHEMA,
-                    Optional.empty()));
-
     private ServerRows() {}
-
-    /** The name of a schema. */
-    static Optional<String> schema(long oid) {
-        return SCHEMAS.stream()
-                .filter(schema -> schema.oid() == oid)
-                .map(Schema::name)
-                .findFirst();
-    }
-
-    static Optional<Long> schemaOid(String name) {
-        return SCHEMAS.stream()
-                .filter(schema -> schema.name().equals(name))
-                .map(Schema::oid)
-                .findFirst();
-    }
-
-    /** All names. */
-    static List<String> schemas() {
-        return SCHEMAS.stream().map(Schema::name).toList();
-    }
 
     static void schemas(SystemCatalog catalog, RowWriter out) {
         out.columns("oid", "nspname", "nspowner");
-        SCHEMAS.forEach(schema -> out.row(
-                schema.oid(),
-                schema.name(),
-                SqlRole.oidOf(
-                        PrivilegeFunctions.ofSchema(catalog, schema.name()).owner())));
-    }
-
-    static void descriptions(RowWriter out) {
-        out.columns("objoid", "classoid", "description");
-        long schemas =
-                -CatalogTables.find("pg_catalog", "pg_namespace").orElseThrow().id();
-        for (Schema schema : SCHEMAS) {
-            schema.description().ifPresent(text -> out.row(schema.oid(), schemas, text));
+        for (String schema : catalog.schemas()) {
+            out.row(
+                    Relations.schemaOid(schema),
+                    schema,
+                    SqlRole.oidOf(PrivilegeFunctions.ofSchema(catalog, schema).owner()));
         }
     }
 
@@ -73,12 +27,15 @@ final class ServerRows {
         out.columns("objoid", "classoid", "description");
         long databases =
                 -CatalogTables.find("pg_catalog", "pg_database").orElseThrow().id();
-        BiConsumer<DatabaseDescriptor, String> describe = (database, text) -> catalog.snapshot()
-                .database(database.id())
-                .ifPresent(found -> out.row(found.id(), databases, text));
-        describe.accept(DatabaseDescriptor.SYSTEM, "the virtual cluster's own tables");
-        describe.accept(DatabaseDescriptor.DEFAULT, "default database");
-        describe.accept(DatabaseDescriptor.POSTGRES, "default administrative connection database");
+        TreeMap<Long, String> texts = new TreeMap<>();
+        texts.put(DatabaseDescriptor.SYSTEM.id(), "the virtual cluster's own tables");
+        texts.put(DatabaseDescriptor.DEFAULT.id(), "default database");
+        texts.put(DatabaseDescriptor.POSTGRES.id(), "default administrative connection database");
+        texts.keySet().removeIf(id -> catalog.snapshot().database(id).isEmpty());
+        for (DatabaseDescriptor database : catalog.snapshot().databases()) {
+            database.comments().on(Comments.SELF).ifPresent(text -> texts.put(database.id(), text));
+        }
+        texts.forEach((id, text) -> out.row(id, databases, text));
     }
 
     static void databases(SystemCatalog catalog, RowWriter out) {

@@ -1,5 +1,7 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.catalog.SearchPath;
+
 import java.util.List;
 
 /** What the system tables and functions show of the session that asks, and may set in it. */
@@ -35,6 +37,9 @@ public interface SessionFacts {
 
     /** The release of CockroachDB whose SQL is spoken, as it writes it. */
     String release();
+
+    /** Where it looks for unqualified names. */
+    SearchPath path();
 
     /** Whose session it is. */
     String user();

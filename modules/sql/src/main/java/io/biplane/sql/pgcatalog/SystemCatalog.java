@@ -2,10 +2,16 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.PostgresKeywords;
+import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.CatalogNames;
 
 import java.util.ArrayList;
@@ -15,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * PostgreSQL's system catalogs of one database in a snapshot of a virtual cluster's catalog, as one
@@ -55,14 +62,18 @@ public final class SystemCatalog implements CatalogNames {
         same(pg + "pg_cast", TypeRows::casts);
         same(pg + "pg_collation", ServerRows::collations);
         SOURCES.put(pg + "pg_database", new Source(true, ServerRows::databases));
-        same(pg + "pg_description", ServerRows::descriptions);
+        SOURCES.put(pg + "pg_depend", new Source(true, ObjectRows::dependencies));
+        SOURCES.put(pg + "pg_description", new Source(true, ObjectRows::descriptions));
+        SOURCES.put(pg + "pg_enum", new Source(true, ObjectRows::enumValues));
+        SOURCES.put(pg + "pg_sequence", new Source(true, ObjectRows::sequences));
+        SOURCES.put(pg + "pg_sequences", new Source(true, ObjectRows::sequenceNames));
         same(pg + "pg_language", TypeRows::languages);
         SOURCES.put(pg + "pg_namespace", new Source(true, ServerRows::schemas));
         same(pg + "pg_operator", TypeRows::operators);
         same(pg + "pg_proc", TypeRows::procedures);
         SOURCES.put(pg + "pg_shdescription", new Source(true, ServerRows::sharedDescriptions));
         same(pg + "pg_tablespace", ServerRows::tablespaces);
-        same(pg + "pg_type", TypeRows::types);
+        SOURCES.put(pg + "pg_type", new Source(true, TypeRows::types));
         SOURCES.put(
                 CatalogTables.COCKROACH_SCHEMA + ".node_build_info",
                 new Source(false, ServerRows::build));
@@ -90,6 +101,8 @@ public final class SystemCatalog implements CatalogNames {
                 standard + "referential_constraints",
                 new Source(false, ConstraintRows::referential));
         SOURCES.put(standard + "role_table_grants", new Source(false, InformationRows::privileges));
+        SOURCES.put(standard + "sequences", new Source(false, ObjectRows::standardSequences));
+        SOURCES.put(standard + "view_table_usage", new Source(false, ObjectRows::viewTables));
         SOURCES.put(standard + "schemata", new Source(false, InformationRows::schemata));
         SOURCES.put(
                 standard + "table_constraints",
@@ -215,24 +228,61 @@ public final class SystemCatalog implements CatalogNames {
      * @param isWhole with the one that is searched first unless it is named
      */
     List<String> searchPath(boolean isWhole) {
-        List<String> path = new ArrayList<>(searchPath(facts));
+        List<String> path = new ArrayList<>(facts.path().schemas());
+        path.retainAll(schemas());
         if (isWhole && !path.contains(CatalogTables.CATALOG_SCHEMA)) {
             path.add(0, CatalogTables.CATALOG_SCHEMA);
         }
         return path;
     }
 
-    /** The schemas of a session's {@code search_path} that exist. */
-    public static List<String> searchPath(SessionFacts facts) {
-        List<String> path = new ArrayList<>();
-        for (String item : facts.variable("search_path").split(",")) {
-            String name =
-                    identifiers(item.strip().replace("$user", facts.user())).get(0);
-            if (ServerRows.schemaOid(name).isPresent() && !path.contains(name)) {
-                path.add(name);
-            }
-        }
-        return path;
+    /** The names of the database's schemas. */
+    List<String> schemas() {
+        return Stream.concat(
+                        Stream.of(
+                                CatalogTables.CATALOG_SCHEMA,
+                                Relations.PUBLIC,
+                                CatalogTables.INFORMATION_SCHEMA),
+                        objects(ObjectType.SCHEMA).stream().map(TableDescriptor::name))
+                .toList();
+    }
+
+    Optional<Long> schemaOid(String name) {
+        return Optional.of(name).filter(schemas()::contains).map(Relations::schemaOid);
+    }
+
+    Optional<String> schema(long oid) {
+        return schemas().stream()
+                .filter(name -> Relations.schemaOid(name) == oid)
+                .findFirst();
+    }
+
+    List<TableDescriptor> objects(ObjectType type) {
+        return snapshot.objects(database.id(), type);
+    }
+
+    /** A built-in kind, one of the database's enums, or an array of one. */
+    Optional<Kind> kind(long oid) {
+        return oid < Kind.FIRST_USER_OID
+                ? Types.withOid((int) oid)
+                : objects(ObjectType.TYPE).stream()
+                        .map(ObjectLinks::enumOf)
+                        .flatMap(kind -> Stream.of(kind, kind.array()))
+                        .filter(kind -> kind.oid() == oid)
+                        .findFirst();
+    }
+
+    /** The enum that SQL calls {@code name}. */
+    Optional<EnumKind> enumNamed(String name) {
+        List<String> parts = SearchPath.identifiers(name);
+        List<String> schemas =
+                parts.size() > 1 ? List.of(parts.get(parts.size() - 2)) : searchPath(false);
+        return schemas.stream()
+                .flatMap(schema ->
+                        snapshot.table(database.id(), schema, parts.get(parts.size() - 1)).stream())
+                .findFirst()
+                .filter(found -> found.info().type() == ObjectType.TYPE)
+                .map(ObjectLinks::enumOf);
     }
 
     /** Whether a relation is found by its name alone. */
@@ -252,7 +302,7 @@ public final class SystemCatalog implements CatalogNames {
 
     /** The relation that SQL calls {@code name}. */
     Optional<Relation> relationNamed(String name) {
-        List<String> parts = identifiers(name);
+        List<String> parts = SearchPath.identifiers(name);
         int last = parts.size() - 1;
         if (last == 0) {
             return relation(parts.get(0));
@@ -261,46 +311,23 @@ public final class SystemCatalog implements CatalogNames {
         if (last > 1) {
             return in(parts.get(last - 2)).relations().named(qualifier, parts.get(last));
         }
-        return qualifier.equals(Relations.PUBLIC) || CatalogTables.isSchema(qualifier)
+        return schemas().contains(qualifier) || CatalogTables.isSchema(qualifier)
                 ? relations().named(qualifier, parts.get(last))
                 : in(qualifier).relations().named(Relations.PUBLIC, parts.get(last));
     }
 
-    /** The parts of a name with dots: as they are in quotes, in lower case otherwise. */
-    static List<String> identifiers(String name) {
-        List<String> parts = new ArrayList<>();
-        StringBuilder part = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if (c == '"') {
-                boolean isDoubled = isQuoted && i + 1 < name.length() && name.charAt(i + 1) == '"';
-                if (isDoubled) {
-                    part.append(c);
-                    i++; // the second one
-                } else {
-                    isQuoted = !isQuoted;
-                }
-            } else if (c == '.' && !isQuoted) {
-                parts.add(part.toString());
-                part.setLength(0);
-            } else {
-                part.append(isQuoted ? c : Character.toLowerCase(c));
-            }
-        }
-        parts.add(part.toString());
-        return parts;
-    }
-
     /** The object of a {@code reg…} type; empty if there is none. */
     Optional<Long> find(String type, String name) {
-        List<String> parts = identifiers(name);
+        List<String> parts = SearchPath.identifiers(name);
         String last = parts.get(parts.size() - 1);
         return switch (type) {
             case "regclass" -> relationNamed(name).map(Relation::oid);
-            case "regnamespace" -> ServerRows.schemaOid(last);
+            case "regnamespace" -> schemaOid(last);
             case "regrole" -> role(last).map(SqlRole::oid);
             case "regoperator" -> TypeRows.operator(name);
+            case "regtype" ->
+                enumNamed(name.replaceFirst("\\[]$", ""))
+                        .map(kind -> (long) (name.endsWith("[]") ? kind.arrayOid() : kind.oid()));
             case "regprocedure" ->
                 Procedure.all().stream()
                         .filter(procedure -> procedure.signature().equals(name))
@@ -324,6 +351,7 @@ public final class SystemCatalog implements CatalogNames {
         return find(type, name).orElseThrow(() -> switch (type) {
             case "regclass" -> unknown(SqlState.UNDEFINED_TABLE, "relation", name);
             case "regnamespace" -> unknown(SqlState.INVALID_SCHEMA_NAME, "schema", name);
+            case "regtype" -> unknown(SqlState.UNDEFINED_OBJECT, "type", name);
             case "regrole" -> unknown(SqlState.UNDEFINED_OBJECT, "role", name);
             case "regoperator" -> unknown(SqlState.UNDEFINED_FUNCTION, "operator", name);
             default -> unknown(SqlState.UNDEFINED_FUNCTION, "function", name);
@@ -338,9 +366,10 @@ public final class SystemCatalog implements CatalogNames {
     public String name(String type, long oid) {
         Optional<String> name = switch (type) {
             case "regclass" -> relations().withOid(oid).map(this::text);
-            case "regnamespace" -> ServerRows.schema(oid).map(PostgresKeywords::quoted);
+            case "regnamespace" -> schema(oid).map(PostgresKeywords::quoted);
             case "regrole" -> role(oid).map(SqlRole::name).map(PostgresKeywords::quoted);
             case "regoperator" -> TypeRows.operator(oid);
+            case "regtype" -> kind(oid).map(Kind::standardName);
             case "regprocedure" -> Procedure.withOid(oid).map(Procedure::signature);
             default -> Procedure.withOid(oid).map(Procedure::name);
         };
@@ -349,6 +378,11 @@ public final class SystemCatalog implements CatalogNames {
 
     private String text(Relation relation) {
         String name = PostgresKeywords.quoted(relation.name());
-        return isVisible(relation) ? name : relation.schema() + "." + name;
+        return isVisible(relation)
+                ? name
+                : (relation.schema().equals(Relations.PUBLIC)
+                                ? Relations.PUBLIC
+                                : PostgresKeywords.quoted(relation.schema()))
+                        + "." + name;
     }
 }

@@ -1,12 +1,16 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.privilege.ObjectKind;
 import io.biplane.sql.scalar.PostgresKeywords;
+import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.array.SqlArray;
+import io.biplane.sql.types.enums.EnumKind;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.ClientEncoding;
 
@@ -115,7 +119,10 @@ final class SystemFunctions {
                 "format_type",
                 (c, a) -> a[0] == Null.NULL
                         ? a[0]
-                        : Definitions.type((Long) a[0], a[1] == Null.NULL ? -1 : (Long) a[1]));
+                        : (Long) a[0] >= Kind.FIRST_USER_OID
+                                ? c.kind((Long) a[0]).map(Kind::standardName).orElse("???")
+                                : Definitions.type(
+                                        (Long) a[0], a[1] == Null.NULL ? -1 : (Long) a[1]));
         BODIES.put("pg_get_constraintdef", (c, a) -> orNull(constraint(c, (Long) a[0])));
         BODIES.put("pg_get_expr", (c, a) -> a[0]);
         BODIES.put("pg_get_indexdef", SystemFunctions::indexDefinition);
@@ -137,21 +144,33 @@ final class SystemFunctions {
                                 .collect(Collectors.joining(", ")));
         BODIES.put("pg_get_function_result", (c, a) -> procedure(a, Procedure::resultText));
         BODIES.put("pg_get_functiondef", (c, a) -> procedure(a, Procedure::definition));
-        BODIES.put("pg_get_serial_sequence", (c, a) -> {
-            c.oid("regclass", (String) a[0]);
-            return Null.NULL;
-        });
+        BODIES.put(
+                "pg_get_serial_sequence",
+                (c, a) -> orNull(ObjectRows.serialSequence(c, (String) a[0], (String) a[1])));
+        BODIES.put(
+                "pg_get_viewdef",
+                (c, a) -> orNull(c.relations().withOid((Long) a[0]).flatMap(ObjectRows::viewText)));
+        BODIES.put(
+                "col_description",
+                (c, a) -> orNull(c.relations()
+                        .withOid((Long) a[0])
+                        .filter(relation -> !relation.isIndex())
+                        .flatMap(relation -> relation.table()
+                                .info()
+                                .comments()
+                                .on(
+                                        (Long) a[1] == 0
+                                                ? Comments.SELF
+                                                : Comments.column(((Long) a[1]).intValue())))));
         BODIES.put("pg_relation_is_publishable", (c, a) -> {
             Optional<Relation> relation = c.relations().withOid((Long) a[0]);
             return orNull(relation.map(found -> !found.isSystem() && !found.isIndex()));
         });
         for (String nothing : List.of(
-                "col_description",
                 "pg_get_function_sqlbody",
                 "pg_get_ruledef",
                 "pg_get_statisticsobjdef_columns",
-                "pg_get_triggerdef",
-                "pg_get_viewdef")) {
+                "pg_get_triggerdef")) {
             BODIES.put(nothing, (c, a) -> Null.NULL);
         }
         BODIES.put("obj_description", (c, a) -> description(c, "pg_description", a));
@@ -198,7 +217,10 @@ final class SystemFunctions {
                         .map(found -> -found.id());
         for (Object[] row : rows) {
             // Object and catalog come first, the text right before the hidden column.
-            if (row[0].equals(arguments[0]) && (wanted.isEmpty() || row[1].equals(wanted.get()))) {
+            boolean isOfColumn = row[2] instanceof Long column && column != 0;
+            if (!isOfColumn
+                    && row[0].equals(arguments[0])
+                    && (wanted.isEmpty() || row[1].equals(wanted.get()))) {
                 return row[row.length - 2];
             }
         }
@@ -211,7 +233,11 @@ final class SystemFunctions {
                 (c, a) -> orNull(c.relations().withOid((Long) a[0]).map(c::isVisible)));
         BODIES.put(
                 "pg_type_is_visible",
-                (c, a) -> orNull(Types.withOid(((Long) a[0]).intValue()).map(type -> true)));
+                (c, a) -> orNull(c.kind((Long) a[0])
+                        .map(type -> EnumKind.within(type)
+                                .map(kind -> c.enumNamed(EnumKind.quoted(kind.sqlName()))
+                                        .equals(Optional.of(kind)))
+                                .orElse(true))));
         BODIES.put(
                 "pg_function_is_visible",
                 (c, a) -> orNull(Procedure.withOid((Long) a[0]).map(found -> true)));
@@ -242,15 +268,24 @@ final class SystemFunctions {
     }
 
     private static void privileges() {
-        // Only built-in objects of these kinds exist, and everyone may use them.
-        for (String object : List.of("function", "language", "sequence", "tablespace", "type")) {
+        // Everyone may use the objects of these kinds.
+        for (String object : List.of("function", "language", "tablespace", "type")) {
             BODIES.put("has_" + object + "_privilege", (c, a) -> true);
         }
         BODIES.put("has_database_privilege", PrivilegeFunctions::onDatabase);
         BODIES.put("has_schema_privilege", PrivilegeFunctions::onSchema);
-        BODIES.put("has_table_privilege", (c, a) -> PrivilegeFunctions.onTable(c, a, 1));
-        BODIES.put("has_any_column_privilege", (c, a) -> PrivilegeFunctions.onTable(c, a, 1));
-        BODIES.put("has_column_privilege", (c, a) -> PrivilegeFunctions.onTable(c, a, 2));
+        BODIES.put(
+                "has_table_privilege",
+                (c, a) -> PrivilegeFunctions.onTable(c, a, 1, ObjectKind.TABLE));
+        BODIES.put(
+                "has_any_column_privilege",
+                (c, a) -> PrivilegeFunctions.onTable(c, a, 1, ObjectKind.TABLE));
+        BODIES.put(
+                "has_column_privilege",
+                (c, a) -> PrivilegeFunctions.onTable(c, a, 2, ObjectKind.TABLE));
+        BODIES.put(
+                "has_sequence_privilege",
+                (c, a) -> PrivilegeFunctions.onTable(c, a, 1, ObjectKind.SEQUENCE));
         BODIES.put("pg_has_role", SystemFunctions::hasRole);
     }
 
@@ -281,7 +316,8 @@ final class SystemFunctions {
                     .or(() -> Types.all().stream()
                             .filter(kind -> kind.standardName().equals(name))
                             .map(kind -> (long) kind.oid())
-                            .findFirst()));
+                            .findFirst())
+                    .or(() -> c.find("regtype", name)));
         });
     }
 

@@ -2,6 +2,7 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
+import io.biplane.sql.types.enums.EnumKind;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.Collection;
@@ -17,7 +18,7 @@ final class TypeFacts {
 
     static {
         for (String line : CatalogTables.lines("types.txt")) {
-            TypeFacts facts = new TypeFacts(line.split(" "));
+            TypeFacts facts = new TypeFacts(line.split(" "), CatalogTables.CATALOG_SCHEMA);
             BY_OID.put(facts.oid(), facts);
         }
     }
@@ -27,8 +28,11 @@ final class TypeFacts {
 
     private final String[] words;
 
-    private TypeFacts(String[] words) {
+    private final String schema;
+
+    private TypeFacts(String[] words, String schema) {
         this.words = words;
+        this.schema = schema;
     }
 
     static Collection<TypeFacts> all() {
@@ -36,7 +40,26 @@ final class TypeFacts {
     }
 
     static TypeFacts of(Kind kind) {
-        return BY_OID.get((long) kind.oid());
+        return EnumKind.within(kind)
+                .map(defined -> ofEnum(kind, defined))
+                .orElseGet(() -> BY_OID.get((long) kind.oid()));
+    }
+
+    /** @param kind the enum, or an array of it */
+    private static TypeFacts ofEnum(Kind kind, EnumKind defined) {
+        boolean isArray = kind.element().isPresent();
+        String rest = isArray
+                ? " -1 f A f " + defined.oid()
+                        + " 0 array_in/750 array_out/751 array_recv/2400 array_send/2401 -/0 -/0 i x"
+                : " 4 t E f 0 " + defined.arrayOid()
+                        + " enum_in/3506 enum_out/3507 enum_recv/3532 enum_send/3533 -/0 -/0 i p";
+        String[] words = (kind.oid() + " name" + rest + " 0 - - - - -").split(" ");
+        words[1] = (isArray ? "_" : "") + defined.sqlName();
+        return new TypeFacts(words, defined.schema());
+    }
+
+    String schema() {
+        return schema;
     }
 
     long oid() {

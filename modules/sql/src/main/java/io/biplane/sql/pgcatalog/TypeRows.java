@@ -1,16 +1,21 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
+import io.biplane.sql.types.enums.EnumKind;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Rows about types and what can be done with them. The same in every virtual cluster. */
+/** Rows about types and what can be done with them. */
 final class TypeRows {
     /** The language of what is built in. Source: {@code pg_language.dat}. */
     private static final long INTERNAL_LANGUAGE = 12;
@@ -19,7 +24,7 @@ final class TypeRows {
 
     private TypeRows() {}
 
-    static void types(RowWriter out) {
+    static void types(SystemCatalog catalog, RowWriter out) {
         out.columns(
                 "oid",
                 "typname",
@@ -44,32 +49,40 @@ final class TypeRows {
                 "typstorage",
                 "typtypmod",
                 "typcollation");
-        for (TypeFacts type : TypeFacts.all()) {
-            out.row(
-                    type.oid(),
-                    type.name(),
-                    ObjectIds.CATALOG_SCHEMA,
-                    ObjectIds.ROOT,
-                    type.length(),
-                    type.isByValue(),
-                    type.isPseudo() ? "p" : "b",
-                    type.category(),
-                    type.isPreferred(),
-                    true,
-                    ",",
-                    type.element(),
-                    type.array(),
-                    type.functionOid(0),
-                    type.functionOid(1),
-                    type.functionOid(2),
-                    type.functionOid(3),
-                    type.functionOid(4),
-                    type.functionOid(5),
-                    type.alignment(),
-                    type.storage(),
-                    -1,
-                    type.collation());
+        TypeFacts.all().forEach(type -> type(type, ObjectIds.ROOT, out));
+        for (TableDescriptor defined : catalog.objects(ObjectType.TYPE)) {
+            EnumKind kind = ObjectLinks.enumOf(defined);
+            Stream.of(kind, kind.array())
+                    .forEach(one ->
+                            type(TypeFacts.of(one), SqlRole.oidOf(defined.acl().owner()), out));
         }
+    }
+
+    private static void type(TypeFacts type, long owner, RowWriter out) {
+        out.row(
+                type.oid(),
+                type.name(),
+                Relations.schemaOid(type.schema()),
+                owner,
+                type.length(),
+                type.isByValue(),
+                type.isPseudo() ? "p" : type.category().equals("E") ? "e" : "b",
+                type.category(),
+                type.isPreferred(),
+                true,
+                ",",
+                type.element(),
+                type.array(),
+                type.functionOid(0),
+                type.functionOid(1),
+                type.functionOid(2),
+                type.functionOid(3),
+                type.functionOid(4),
+                type.functionOid(5),
+                type.alignment(),
+                type.storage(),
+                -1,
+                type.collation());
     }
 
     static void casts(RowWriter out) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * <p>In the two maps of default privileges, the key is the role whose new tables get the grants, or
  * {@link #ALL_ROLES}. It is also the owner of the value.
  *
- * @param schema that of its only schema, {@code public}
+ * @param schema that of its schema {@code public}
  * @param defaults set for the database
  * @param schemaDefaults set IN SCHEMA public; a new table gets both
  */
@@ -88,8 +88,8 @@ public record DatabaseAccess(
     }
 
     /** The owner and grants of a table that {@code creator} creates. */
-    public Acl ofNewTable(String creator) {
-        return allDefaults()
+    public Acl ofNewTable(String creator, boolean isInPublic) {
+        return (isInPublic ? allDefaults() : defaults.values().stream())
                 .filter(acl -> acl.owner().equals(creator) || acl.owner().equals(ALL_ROLES))
                 .reduce(Acl.of(creator), (table, acl) -> table.with(acl.grants()));
     }

@@ -8,7 +8,11 @@ import java.util.stream.Stream;
 public enum ObjectKind {
     DATABASE("database"),
     SCHEMA("schema"),
-    TABLE("relation");
+    /** Also a view. */
+    TABLE("relation"),
+    SEQUENCE("sequence"),
+    /** It has an owner only: everyone may use it. */
+    TYPE("type");
 
     private final String noun;
 

@@ -1,6 +1,6 @@
 package io.biplane.sql.privilege;
 
-/** A privilege on a database, schema or table. */
+/** A privilege on a database, schema, table, view or sequence. */
 public enum ObjectPrivilege {
     CONNECT,
     CREATE,
@@ -15,10 +15,11 @@ public enum ObjectPrivilege {
     boolean appliesTo(ObjectKind kind) {
         return switch (this) {
             case CONNECT -> kind == ObjectKind.DATABASE;
-            case CREATE -> true;
-            case DELETE, INSERT, SELECT, UPDATE -> kind == ObjectKind.TABLE;
-            case DROP, ZONECONFIG -> kind != ObjectKind.SCHEMA;
-            case USAGE -> kind == ObjectKind.SCHEMA;
+            case CREATE -> kind != ObjectKind.TYPE;
+            case DELETE, INSERT -> kind == ObjectKind.TABLE;
+            case SELECT, UPDATE -> kind == ObjectKind.TABLE || kind == ObjectKind.SEQUENCE;
+            case DROP, ZONECONFIG -> kind != ObjectKind.SCHEMA && kind != ObjectKind.TYPE;
+            case USAGE -> kind == ObjectKind.SCHEMA || kind == ObjectKind.SEQUENCE;
         };
     }
 }

@@ -31,6 +31,15 @@ public final class SessionFunctions {
             "bool pg_table_is_visible oid",
             "int8 pg_table_size regclass",
             "int8 pg_total_relation_size regclass",
+            "string format_type oid int8",
+            "string pg_get_viewdef oid",
+            "string pg_get_viewdef oid bool",
+            "bool pg_type_is_visible oid",
+            "string shobj_description oid name",
+            "regnamespace to_regnamespace string",
+            "regtype to_regtype string",
+            "name current_schema",
+            "name[] current_schemas bool",
             "regclass to_regclass string");
 
     /** The same of what is known without a look at the catalog. */
@@ -39,16 +48,12 @@ public final class SessionFunctions {
             "name current_catalog",
             "name current_database",
             "name current_role",
-            "name current_schema",
-            "name[] current_schemas bool",
             "string current_setting string",
             "string current_setting string bool",
             "name current_user",
             "timestamptz follower_read_timestamp",
-            "string format_type oid int8",
             "bool has_function_privilege oid string",
             "bool has_language_privilege oid string",
-            "bool has_sequence_privilege oid string",
             "bool has_tablespace_privilege name string",
             "bool has_type_privilege oid string",
             "string oidvectortypes oidvector",
@@ -75,8 +80,6 @@ public final class SessionFunctions {
             "string pg_get_triggerdef oid",
             "string pg_get_triggerdef oid bool",
             "name pg_get_userbyid oid",
-            "string pg_get_viewdef oid",
-            "string pg_get_viewdef oid bool",
             "bool pg_has_role name string",
             "bool pg_has_role name name string",
             "bool pg_has_role name oid string",
@@ -96,16 +99,12 @@ public final class SessionFunctions {
             "bool pg_ts_dict_is_visible oid",
             "bool pg_ts_parser_is_visible oid",
             "bool pg_ts_template_is_visible oid",
-            "bool pg_type_is_visible oid",
             "string quote_ident string",
             "name session_user",
             "string set_config string string bool",
-            "string shobj_description oid name",
             "timestamptz statement_timestamp",
-            "regnamespace to_regnamespace string",
             "regproc to_regproc string",
             "regrole to_regrole string",
-            "regtype to_regtype string",
             "string version");
 
     /** An overload that takes a name precedes that for an id, so a literal is read as a name. */
@@ -124,6 +123,9 @@ public final class SessionFunctions {
             "bool has_schema_privilege name string",
             "bool has_schema_privilege name oid string",
             "bool has_schema_privilege oid string",
+            "bool has_sequence_privilege name string string",
+            "bool has_sequence_privilege string string",
+            "bool has_sequence_privilege oid string",
             "bool has_table_privilege name string string",
             "bool has_table_privilege string string",
             "bool has_table_privilege name oid string",
@@ -139,6 +141,10 @@ public final class SessionFunctions {
         OF_CATALOG.forEach(signature -> add(signature, SessionNeed.CATALOG));
         OF_USERS.forEach(signature -> add(signature, SessionNeed.USERS));
         OF_SESSION.forEach(signature -> add(signature, SessionNeed.SESSION));
+        for (Function function : SequenceFunctions.all()) {
+            BY_NAME.computeIfAbsent(function.name(), name -> new ArrayList<>())
+                    .add(new Overload(function.kinds(), false, function));
+        }
     }
 
     private SessionFunctions() {}

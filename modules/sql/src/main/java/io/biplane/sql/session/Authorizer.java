@@ -3,10 +3,10 @@ package io.biplane.sql.session;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.privilege.Principal;
-import io.biplane.sql.variable.SessionVariables;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /**
  * Applies {@link ObjectRules} to the statements of one session. It caches the roles of the
@@ -29,7 +30,7 @@ final class Authorizer {
     private static final int REMEMBERED_MAX = 16;
 
     private final ControlPlane controlPlane;
-    private final SessionVariables variables;
+    private final Supplier<SearchPath> path;
     private final StatementBounds bounds;
     private final String user;
     private final boolean isRoot;
@@ -45,12 +46,12 @@ final class Authorizer {
     Authorizer(
             String user,
             ControlPlane controlPlane,
-            SessionVariables variables,
+            Supplier<SearchPath> path,
             StatementBounds bounds) {
         this.user = user;
         this.isRoot = user.equals(Principal.ROOT.name());
         this.controlPlane = controlPlane;
-        this.variables = variables;
+        this.path = path;
         this.bounds = bounds;
     }
 
@@ -107,8 +108,14 @@ final class Authorizer {
         return cached.filter(known -> rules(known, catalog, latest).allows(plan.uses()))
                         .isPresent()
                 ? Promise.ready(plan)
-                : users().then(users -> rules(own(users), catalog, latest).check(plan.uses()))
+                : users().then(users ->
+                                rules(own(users), catalog, latest).check(plan.uses(), users))
                         .map(users -> plan);
+    }
+
+    /** The session's user as last read; empty if it may have lost a role since. */
+    Optional<Principal> cachedUser() {
+        return cached;
     }
 
     /** Reads all users. */
@@ -129,6 +136,6 @@ final class Authorizer {
 
     private ObjectRules rules(
             Principal principal, CatalogSnapshot catalog, CatalogSnapshot latest) {
-        return new ObjectRules(principal, catalog, latest, variables.database());
+        return new ObjectRules(principal, catalog, latest, path.get());
     }
 }

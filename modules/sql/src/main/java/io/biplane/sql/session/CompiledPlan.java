@@ -1,6 +1,7 @@
 package io.biplane.sql.session;
 
 import io.biplane.sql.bind.BoundStatement;
+import io.biplane.sql.bind.ObjectUses;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.pgcatalog.CatalogTables;
@@ -33,10 +34,12 @@ record CompiledPlan(
         Evaluators evaluators,
         SessionNeed need,
         List<TableUse> uses,
+        ObjectUses objects,
         List<RowLock> locks,
         Optional<Object[]> constants) {
     /** A plan that has not run yet, of that statement. */
-    static CompiledPlan of(PhysicalPlan plan, BoundStatement statement, List<TableUse> uses) {
+    static CompiledPlan of(
+            PhysicalPlan plan, BoundStatement statement, List<TableUse> uses, ObjectUses objects) {
         List<Optional<ColumnOrigin>> origins = statement.origins();
         List<ResultColumn> columns = new ArrayList<>(origins.size());
         for (int i = 0; i < plan.outputs().size(); i++) {
@@ -50,6 +53,7 @@ record CompiledPlan(
                 Evaluators.create(),
                 need(plan),
                 Stream.concat(uses.stream(), locked.stream().map(TableUse::of)).toList(),
+                objects,
                 locked.stream().map(PlanNode.Locked::lock).toList(),
                 Optional.empty());
     }
@@ -58,12 +62,13 @@ record CompiledPlan(
     CompiledPlan withoutParameters() {
         PhysicalPlan same = new PhysicalPlan(
                 plan.action(), plan.outputs(), List.of(), plan.tables(), plan.nodeCount());
-        return new CompiledPlan(same, columns, evaluators, need, uses, locks, constants);
+        return new CompiledPlan(same, columns, evaluators, need, uses, objects, locks, constants);
     }
 
     /** The plan of a text that has {@code values} where this one takes parameters. */
     CompiledPlan with(Object[] values) {
-        return new CompiledPlan(plan, columns, evaluators, need, uses, locks, Optional.of(values));
+        return new CompiledPlan(
+                plan, columns, evaluators, need, uses, objects, locks, Optional.of(values));
     }
 
     /** What it runs with when the client sent {@code values}, which may not be any. */

@@ -15,7 +15,6 @@ import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.variable.SessionVariables;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -38,7 +37,7 @@ final class FingerprintRunner {
 
     private final TenantSql server;
     private final ControlPlane controlPlane;
-    private final SessionVariables variables;
+    private final SessionContext view;
     private final PastReads past;
     private final StatementBounds bounds;
     private final PlanSource plans;
@@ -46,13 +45,13 @@ final class FingerprintRunner {
     FingerprintRunner(
             TenantSql server,
             ControlPlane controlPlane,
-            SessionVariables variables,
+            SessionContext view,
             PastReads past,
             StatementBounds bounds,
             PlanSource plans) {
         this.server = server;
         this.controlPlane = controlPlane;
-        this.variables = variables;
+        this.view = view;
         this.past = past;
         this.bounds = bounds;
         this.plans = plans;
@@ -104,7 +103,7 @@ final class FingerprintRunner {
             FingerprintPort port, RangeStatement.OfTable name, PastReads.Past then) {
         StoredTable table = new StoredTable(
                 server.tenantPrefix(),
-                IndexNames.resolve(then.catalog(), variables.database(), name).table());
+                IndexNames.resolve(then.catalog(), view.path(), name).table());
         return RangeRunner.inTurn(
                 Stream.concat(Stream.of(table.primary()), table.secondary().stream())
                         .toList(),

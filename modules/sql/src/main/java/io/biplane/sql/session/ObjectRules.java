@@ -10,6 +10,7 @@ import static io.biplane.sql.privilege.ObjectPrivilege.ZONECONFIG;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.FingerprintStatement;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.RangeStatement;
@@ -18,17 +19,29 @@ import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.bind.Views;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.ddl.CommentTarget;
+import io.biplane.sql.ddl.NamedObjects;
 import io.biplane.sql.ddl.TableChanges;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.privilege.Acl;
+import io.biplane.sql.privilege.ObjectPrivilege;
 import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The object privileges that each statement needs; a check fails with 42501. A name that does not
@@ -37,25 +50,59 @@ import java.util.Optional;
  *
  * @param catalog resolves the statement's names; it may be that of the past, or of a transaction
  * @param latest the server's catalog. Its grants hold where they are newer.
- * @param database the name of the session's
+ * @param path the session's
  */
 @NullMarked
 record ObjectRules(
-        Principal user, CatalogSnapshot catalog, CatalogSnapshot latest, String database) {
-    /** Whether {@link #check(List)} passes. */
+        Principal user, CatalogSnapshot catalog, CatalogSnapshot latest, SearchPath path) {
+    /**
+     * Whether {@link #check(List, Map)} passes, as far as that is known without other users' roles.
+     */
     boolean allows(List<TableUse> uses) {
         for (TableUse use : uses) {
-            TableDescriptor table = current(use.table());
-            if (!table.acl().allows(user, use.privilege())
-                    || !parent(table).access().schema().allows(user, USAGE)) {
+            boolean isAllowed = use.view().isEmpty()
+                    ? allows(use.table(), use.privilege())
+                    : current(use.table())
+                            .acl()
+                            .allows(withoutRoles(ownerOf(use)), use.privilege());
+            if (!isAllowed) {
                 return false;
             }
         }
         return true;
     }
 
-    void check(List<TableUse> uses) {
-        uses.forEach(use -> of(use.table()).require(user, use.privilege()));
+    void check(List<TableUse> uses, Map<String, Principal> users) {
+        for (TableUse use : uses) {
+            if (use.view().isEmpty()) {
+                require(use.table(), use.privilege());
+            } else {
+                Securable.of(parent(use.table()), current(use.table()))
+                        .require(
+                                users.getOrDefault(ownerOf(use), withoutRoles(ownerOf(use))),
+                                use.privilege());
+            }
+        }
+    }
+
+    private String ownerOf(TableUse use) {
+        return current(use.view().orElseThrow()).acl().owner();
+    }
+
+    private static Principal withoutRoles(String name) {
+        return name.equals(Principal.ROOT.name())
+                ? Principal.ROOT
+                : new Principal(name, false, List.of(), 0);
+    }
+
+    boolean allows(TableDescriptor object, ObjectPrivilege... anyOf) {
+        Acl acl = current(object).acl();
+        return Stream.of(anyOf).anyMatch(privilege -> acl.allows(user, privilege))
+                && schemaOf(object).acl().allows(user, USAGE);
+    }
+
+    void require(TableDescriptor object, ObjectPrivilege... anyOf) {
+        of(object).require(user, anyOf);
     }
 
     /**
@@ -76,15 +123,14 @@ record ObjectRules(
 
     void check(Statement.Schema statement) {
         if (statement instanceof Statement.CreateTable create) {
-            catalog.database(TableNames.qualify(create.name(), database).database())
-                    .ifPresent(parent -> Securable.schemaOf(parent).require(user, CREATE));
+            checkCreate(create.name());
             checkReferences(create.constraints());
         } else if (statement instanceof Statement.DropTable drop) {
-            drop.names()
-                    .forEach(name -> catalog.table(TableNames.qualify(name, database))
-                            .ifPresent(this::checkDrop));
+            checkDrop(ObjectType.TABLE, drop.names());
+        } else if (statement instanceof ObjectStatement object) {
+            check(object);
         } else if (statement instanceof TableChange change) {
-            TableChanges.targets(change, catalog, database).forEach(table -> check(change, table));
+            TableChanges.targets(change, catalog, path).forEach(table -> check(change, table));
         } else if (statement instanceof Statement.DropDatabase drop) {
             catalog.database(drop.name().text()).ifPresent(dropped -> {
                 Securable.of(dropped).require(user, DROP);
@@ -110,7 +156,7 @@ record ObjectRules(
             of(table).require(user, DROP);
         } else if (change instanceof TableChange.RenameTable) {
             checkDrop(table);
-            Securable.schemaOf(parent(table)).require(user, CREATE);
+            schemaOf(table).require(user, CREATE);
         } else {
             of(table).require(user, CREATE);
         }
@@ -123,6 +169,86 @@ record ObjectRules(
                 }
             }
         }
+    }
+
+    private void check(ObjectStatement statement) {
+        if (statement instanceof ObjectStatement.CreateView create) {
+            checkCreate(create.name());
+            Views.define(create.query(), catalog, path, TextSettings.DEFAULT).reads().stream()
+                    .filter(source -> !source.isSystem() && source.info().type().isRelation())
+                    .forEach(source -> require(source, SELECT));
+            TableNames.ofNew(catalog, path, create.name())
+                    .flatMap(catalog::table)
+                    .filter(any -> create.isOrReplace())
+                    .ifPresent(this::checkDrop);
+        } else if (statement instanceof ObjectStatement.Create create) {
+            checkCreate(create.name());
+            if (create instanceof ObjectStatement.CreateSequence sequence) {
+                checkOwnedBy(sequence.options());
+            }
+        } else if (statement instanceof ObjectStatement.CreateSchema create) {
+            catalog.database(TableNames.ofSchema(create.name(), path.database()).database())
+                    .ifPresent(parent -> Securable.of(parent).require(user, CREATE));
+            create.owner()
+                    .filter(owner -> !user.isAdmin() && !user.inherits(owner))
+                    .ifPresent(owner -> {
+                        throw new SqlException(
+                                SqlState.INSUFFICIENT_PRIVILEGE,
+                                "must be member of role \"" + owner + "\"");
+                    });
+        } else if (statement instanceof ObjectStatement.AlterSequence alter) {
+            find(ObjectType.SEQUENCE, alter.name())
+                    .ifPresent(sequence -> require(sequence, CREATE));
+            checkOwnedBy(alter.options());
+        } else if (statement instanceof ObjectStatement.AddValue add) {
+            find(ObjectType.TYPE, add.name()).ifPresent(type -> of(type).requireOwner(user));
+        } else if (statement instanceof ObjectStatement.Rename rename) {
+            find(rename.type(), rename.name()).ifPresent(object -> {
+                checkDrop(object);
+                schemaOf(object).require(user, CREATE);
+            });
+        } else if (statement instanceof ObjectStatement.Drop drop) {
+            checkDrop(drop.type(), drop.names());
+        } else if (statement instanceof ObjectStatement.Comment comment) {
+            CommentTarget.of(comment, catalog, path).object().requireOwner(user);
+        } else if (!(statement instanceof ObjectStatement.Show)) { // lists what is visible
+            throw InvariantViolation.noCase(statement);
+        }
+    }
+
+    private void checkOwnedBy(List<ObjectStatement.SequenceOption> options) {
+        for (ObjectStatement.SequenceOption option : options) {
+            if (option instanceof ObjectStatement.OwnedBy owned) {
+                owned.column()
+                        .ifPresent(column ->
+                                require(NamedObjects.tableOf(catalog, path, column), CREATE));
+            }
+        }
+    }
+
+    private Optional<TableDescriptor> find(ObjectType type, Query.TableName name) {
+        return NamedObjects.find(catalog, path, type, name, true);
+    }
+
+    private void checkCreate(Query.TableName name) {
+        TableNames.ofNew(catalog, path, name)
+                .ifPresent(place -> schema(
+                                catalog.database(place.database()).orElseThrow(), place.schema())
+                        .require(user, CREATE));
+    }
+
+    private void checkDrop(ObjectType type, List<Query.TableName> names) {
+        names.forEach(name -> find(type, name).ifPresent(this::checkDrop));
+    }
+
+    private Securable schemaOf(TableDescriptor object) {
+        return schema(parent(object), object.info().schema());
+    }
+
+    private Securable schema(DatabaseDescriptor database, String name) {
+        return catalog.schema(database.id(), name)
+                .map(schema -> Securable.of(database, current(schema)))
+                .orElseGet(() -> Securable.schemaOf(database));
     }
 
     void check(RangeStatement statement) {
@@ -167,7 +293,8 @@ record ObjectRules(
                                 || Securable.of(one).isVisibleTo(user))
                         .toList(),
                 catalog.tables().stream()
-                        .filter(table -> Securable.of(parent(table), table).isVisibleTo(user))
+                        .filter(table -> table.info().type() == ObjectType.SCHEMA
+                                || Securable.of(parent(table), table).isVisibleTo(user))
                         .toList());
     }
 
@@ -181,39 +308,50 @@ record ObjectRules(
     private void checkReferences(List<ConstraintDefinition> constraints) {
         for (ConstraintDefinition constraint : constraints) {
             if (constraint instanceof ConstraintDefinition.ForeignKey key) {
-                catalog.table(TableNames.qualify(key.table(), database))
+                TableNames.findIfKnown(catalog, path, key.table())
+                        .filter(table -> !table.isSystem())
                         .ifPresent(parent -> of(parent).require(user, CREATE));
             }
         }
     }
 
-    /** The owner of a schema may drop any table in it. */
+    /** The owner of a schema may drop anything in it, and the owner of a database any schema. */
     private void checkDrop(TableDescriptor table) {
-        if (!parent(table).access().schema().isOwnedBy(user)) {
-            of(table).require(user, DROP);
+        ObjectType type = table.info().type();
+        if (type == ObjectType.SCHEMA) {
+            if (!parent(table).access().database().isOwnedBy(user)) {
+                Securable.of(parent(table), table).requireOwner(user);
+            }
+        } else if (!schemaOf(table).acl().isOwnedBy(user)) {
+            if (type == ObjectType.TYPE) {
+                of(table).requireOwner(user);
+            } else {
+                of(table).require(user, DROP);
+            }
         }
     }
 
     /** Empty for a system table, which everyone may read and nobody may change. */
     private Optional<Securable> table(Query.TableName name) {
-        return Optional.of(TableNames.resolve(catalog, database, name))
+        return Optional.of(TableNames.resolve(catalog, path, name))
                 .filter(table -> !table.isSystem())
                 .map(this::of);
     }
 
     private Securable of(RangeStatement.Target target) {
         if (target instanceof RangeStatement.Relation relation) {
-            return of(IndexNames.resolve(catalog, database, relation).table());
+            return of(IndexNames.resolve(catalog, path, relation).table());
         }
-        Query.Name name =
-                ((RangeStatement.OfDatabase) target).name().orElse(new Query.Name(database, 0));
+        Query.Name name = ((RangeStatement.OfDatabase) target)
+                .name()
+                .orElse(new Query.Name(path.database(), 0));
         return Securable.of(current(TableNames.database(catalog, name)));
     }
 
     /** Every use of a table needs USAGE on its schema. */
     private Securable of(TableDescriptor table) {
         DatabaseDescriptor parent = parent(table);
-        Securable.schemaOf(parent).require(user, USAGE);
+        schemaOf(table).require(user, USAGE);
         return Securable.of(parent, current(table));
     }
 

@@ -40,7 +40,7 @@ public final class PlanCache {
      * @param plan the last one made; absent before the first
      * @param isForAll whether it takes the integers as its parameters; else it is for those of one
      *     text
-     * @param database in which the plan's names were resolved
+     * @param database with the schemas in which the plan's names were resolved
      */
     record Generic(
             GenericStatement statement,
@@ -117,7 +117,7 @@ public final class PlanCache {
                 return false;
             }
         }
-        return true;
+        return plan.objects().fits(catalog);
     }
 
     void put(String text, String database, List<SqlType> declared, CompiledPlan plan) {

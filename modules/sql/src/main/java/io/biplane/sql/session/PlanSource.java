@@ -5,7 +5,9 @@ import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
+import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.codec.PlanCodec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -31,7 +33,7 @@ final class PlanSource {
      * A statement to be planned.
      *
      * @param sql what the plan is kept under
-     * @param database the session's current one
+     * @param path by which its names are resolved
      * @param declared types of its first placeholders
      * @param settings by which constants are read
      * @param described the columns that its client was told of when it was prepared; else none
@@ -41,7 +43,7 @@ final class PlanSource {
     record Request(
             Statement.Plannable statement,
             String sql,
-            String database,
+            SearchPath path,
             int placeholderCount,
             List<SqlType> declared,
             TextSettings settings,
@@ -70,14 +72,7 @@ final class PlanSource {
             List<SqlType> kinds =
                     sent.stream().map(type -> SqlType.of(type.kind())).toList();
             return new Request(
-                    statement,
-                    sql,
-                    database,
-                    placeholderCount,
-                    kinds,
-                    settings,
-                    described,
-                    List.of());
+                    statement, sql, path, placeholderCount, kinds, settings, described, List.of());
         }
     }
 
@@ -96,6 +91,10 @@ final class PlanSource {
         this.server = server;
         this.connection = connection;
         this.bounds = bounds;
+    }
+
+    Authorizer authorizer() {
+        return authorizer;
     }
 
     /** The catalog for statements outside a changed transaction. */
@@ -198,12 +197,22 @@ final class PlanSource {
         return error.state() == SqlState.UNDEFINED_TABLE
                 || error.state() == SqlState.INVALID_CATALOG_NAME
                 || error.state() == SqlState.INVALID_SCHEMA_NAME
-                || error.state() == SqlState.UNDEFINED_COLUMN;
+                || error.state() == SqlState.UNDEFINED_COLUMN
+                || error.state() == SqlState.UNDEFINED_OBJECT;
+    }
+
+    /** What a plan's names depend on: the database, and the schemas of the path that exist. */
+    private static String scope(Request request, CatalogSnapshot catalog) {
+        SearchPath path = request.path();
+        return !catalog.hasSchemas() && path.isPlain()
+                ? path.database()
+                : path.database() + '\0' + String.join("\0", TableNames.existing(catalog, path));
     }
 
     private CompiledPlan shared(Request request, CatalogSnapshot catalog, WorkCounters work) {
-        Optional<CompiledPlan> known = server.planCache()
-                .plan(request.sql(), request.database(), request.declared(), catalog);
+        String scope = scope(request, catalog);
+        Optional<CompiledPlan> known =
+                server.planCache().plan(request.sql(), scope, request.declared(), catalog);
         if (known.isPresent()) {
             work.addPlanCacheHit();
             return known.get();
@@ -215,7 +224,7 @@ final class PlanSource {
         CompiledPlan plan = generic.isPresent()
                 ? ofGeneric(generic.get(), request, catalog, work)
                 : make(request, catalog, work);
-        server.planCache().put(request.sql(), request.database(), request.declared(), plan);
+        server.planCache().put(request.sql(), scope, request.declared(), plan);
         return plan;
     }
 
@@ -226,7 +235,7 @@ final class PlanSource {
             CatalogSnapshot catalog,
             WorkCounters work) {
         Optional<CompiledPlan> known = generic.plan()
-                .filter(plan -> generic.database().equals(request.database())
+                .filter(plan -> generic.database().equals(scope(request, catalog))
                         && PlanCache.fits(plan, catalog));
         if (known.isPresent() && generic.isForAll()) {
             work.addNodesPlanned(known.get().plan().nodeCount());
@@ -250,7 +259,7 @@ final class PlanSource {
             Request open = new Request(
                     statement.parameterized(),
                     request.sql(),
-                    request.database(),
+                    request.path(),
                     statement.types().size(),
                     statement.types(),
                     request.settings(),
@@ -259,17 +268,20 @@ final class PlanSource {
             CompiledPlan plan = make(open, catalog, new WorkCounters());
             if (GenericPlan.isForAll(plan.plan(), made.plan(), statement.values(request.sql()))) {
                 return new PlanCache.Generic(
-                        statement, Optional.of(plan.withoutParameters()), true, request.database());
+                        statement,
+                        Optional.of(plan.withoutParameters()),
+                        true,
+                        scope(request, catalog));
             }
         }
-        return new PlanCache.Generic(statement, Optional.of(made), false, request.database());
+        return new PlanCache.Generic(statement, Optional.of(made), false, scope(request, catalog));
     }
 
     private CompiledPlan make(Request request, CatalogSnapshot catalog, WorkCounters work) {
         Binder.Result bound = Binder.bind(
                 request.statement(),
                 catalog,
-                request.database(),
+                request.path(),
                 new Parameters(request.placeholderCount(), request.declared(), request.settings()));
         PhysicalPlan plan = Planner.plan(bound, server.tenantPrefix());
         work.addNodesPlanned(plan.nodeCount());
@@ -278,7 +290,8 @@ final class PlanSource {
                         ? PlanCodec.statement(PlanCodec.encode(plan), server.tenantPrefix())
                         : plan,
                 bound.statement(),
-                TableUse.of(request.statement(), bound));
+                TableUse.of(request.statement(), bound),
+                bound.objects());
     }
 
     /**

@@ -190,12 +190,22 @@ final class QueryRunner {
             KvTransaction kv,
             boolean isImplicit) {
         try {
-            Promise<PlanExecutor.Outcome> done = informed(
-                    compiled,
-                    ownCatalog,
-                    run.work(),
-                    () -> execute(
-                            compiled.plan().action(), context(run, compiled, kv, isImplicit)));
+            Supplier<Promise<PlanExecutor.Outcome>> once =
+                    () -> execute(compiled.plan().action(), context(run, compiled, kv, isImplicit));
+            Promise<PlanExecutor.Outcome> done = compiled.need() == SessionNeed.NONE
+                    ? once.get()
+                    : informed(
+                            compiled,
+                            ownCatalog,
+                            run.work(),
+                            () -> sequenceCalls(run)
+                                    .run(
+                                            new SequenceCalls.Place(
+                                                    kv,
+                                                    compiled.plan(),
+                                                    ownCatalog,
+                                                    isReadOnly(run)),
+                                            once));
             return compiled.need() == SessionNeed.NONE
                     ? done
                     : done.flatMap(
@@ -203,6 +213,27 @@ final class QueryRunner {
         } catch (SqlException failure) {
             return Promise.failed(failure.error());
         }
+    }
+
+    /** The tries of one run share them. */
+    private SequenceCalls sequenceCalls(Run run) {
+        return view.sequences()
+                .of(
+                        run,
+                        () -> new SequenceCalls(
+                                server,
+                                view,
+                                plans,
+                                new SequenceWrites(connection, bounds.resources(run.work())),
+                                run.work()));
+    }
+
+    private boolean isReadOnly(Run run) {
+        return transaction
+                        .open()
+                        .map(TransactionScope.Open::isReadOnly)
+                        .orElseGet(variables::isReadOnly)
+                || past.ownTime(run.request().statement()).isPresent();
     }
 
     /** A query AS OF SYSTEM TIME meets no conflict, so it is tried once. */

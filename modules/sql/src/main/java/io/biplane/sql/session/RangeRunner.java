@@ -25,7 +25,6 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.types.KeyWriter;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.variable.SessionVariables;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -54,7 +53,7 @@ final class RangeRunner {
     private final TenantSql server;
     private final ControlPlane controlPlane;
     private final TransactionScope transaction;
-    private final SessionVariables variables;
+    private final SessionContext view;
     private final PlanSource plans;
     private final StatementBounds bounds;
 
@@ -62,13 +61,13 @@ final class RangeRunner {
             TenantSql server,
             ControlPlane controlPlane,
             TransactionScope transaction,
-            SessionVariables variables,
+            SessionContext view,
             PlanSource plans,
             StatementBounds bounds) {
         this.server = server;
         this.controlPlane = controlPlane;
         this.transaction = transaction;
-        this.variables = variables;
+        this.view = view;
         this.plans = plans;
         this.bounds = bounds;
     }
@@ -116,8 +115,7 @@ final class RangeRunner {
             WorkCounters work) {
         return cancellable(controlPlane.zones(statement))
                 .flatMap(zones -> authorized(statement, work)
-                        .flatMap(catalog -> new ZoneRunner(
-                                        zones, catalog, variables.database(), bounds)
+                        .flatMap(catalog -> new ZoneRunner(zones, catalog, view.path(), bounds)
                                 .run(statement, constant, work)));
     }
 
@@ -285,7 +283,8 @@ final class RangeRunner {
 
     private Collection<TableDescriptor> tablesOf(
             RangeStatement.OfDatabase database, CatalogSnapshot catalog) {
-        Query.Name name = database.name().orElseGet(() -> new Query.Name(variables.database(), 0));
+        Query.Name name =
+                database.name().orElseGet(() -> new Query.Name(view.path().database(), 0));
         return catalog.tables(TableNames.database(catalog, name).id());
     }
 
@@ -315,7 +314,7 @@ final class RangeRunner {
     }
 
     private StoredIndex index(RangeStatement.Relation relation, Scope scope) {
-        return IndexNames.resolve(scope.catalog(), variables.database(), relation)
+        return IndexNames.resolve(scope.catalog(), view.path(), relation)
                 .stored(server.tenantPrefix());
     }
 

@@ -2,11 +2,14 @@ package io.biplane.sql.session;
 
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.SchemaJobs;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
+import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.ddl.CopiedRows;
 import io.biplane.sql.ddl.GrantTargets;
 import io.biplane.sql.ddl.PrivilegeChanges;
 import io.biplane.sql.ddl.PrivilegeListing;
@@ -24,7 +27,6 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
-import io.biplane.sql.pgcatalog.SystemCatalog;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.scalar.EvalContext;
@@ -38,6 +40,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Runs statements on tables, within the session's transaction or in one of their own. */
 final class SchemaRunner {
@@ -53,6 +56,9 @@ final class SchemaRunner {
     private final PlanSource plans;
     private final StatementBounds bounds;
     private final Authorizer authorizer;
+
+    /** Present while a CREATE TABLE AS runs. */
+    private Optional<CopiedRows> copied = Optional.empty();
 
     SchemaRunner(
             TenantSql server,
@@ -81,12 +87,33 @@ final class SchemaRunner {
         return new SchemaSession(
                 variables.textSettings(),
                 view.user(),
-                variables.database(),
+                view.path(),
                 variables.isOn("sql_safe_updates"),
-                SystemCatalog.searchPath(view),
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
                 this::endLeasesOn,
-                controlPlane.droppedData());
+                controlPlane.droppedData(),
+                copied);
+    }
+
+    /** Creates a table with the result of its query. */
+    Promise<StatementResult> copy(
+            ObjectStatement.CreateTableAs create,
+            List<ResultColumn> columns,
+            List<Row> rows,
+            WorkCounters work) {
+        copied = Optional.of(new CopiedRows(
+                columns.stream()
+                        .map(column -> new BoundStatement.Output(column.name(), column.type()))
+                        .toList(),
+                rows.stream()
+                        .map(row -> IntStream.range(0, row.size())
+                                .mapToObj(row::value)
+                                .toArray())
+                        .toList(),
+                server.environment()::uniqueRowId));
+        Promise<StatementResult> created = run(create, work);
+        created.onComplete(outcome -> copied = Optional.empty());
+        return created;
     }
 
     Promise<StatementResult> run(Statement.Schema statement, WorkCounters work) {
@@ -114,10 +141,8 @@ final class SchemaRunner {
         return transaction.open().filter(open -> !open.isReadOnly()).isPresent()
                 && transaction
                         .changedCatalog()
-                        .map(catalog ->
-                                TableChanges.targets(change, catalog, variables.database()).stream()
-                                        .anyMatch(table ->
-                                                !transaction.madeTables().contains(table.id())))
+                        .map(catalog -> TableChanges.targets(change, catalog, view.path()).stream()
+                                .anyMatch(table -> !transaction.madeTables().contains(table.id())))
                         .orElse(true);
     }
 
@@ -163,8 +188,7 @@ final class SchemaRunner {
                     if (!(statement instanceof PrivilegeStatement.Change change)) {
                         return buffer(statements, statement, kv);
                     }
-                    new PrivilegeChanges(
-                                    new GrantTargets(catalog, variables.database(), users), user)
+                    new PrivilegeChanges(new GrantTargets(catalog, view.path(), users), user)
                             .run(change, server.catalogStore(), kv);
                     return Promise.ready(new Buffered(change.tag(), new TableChanges.Done(true)));
                 }));
@@ -331,6 +355,7 @@ final class SchemaRunner {
     private Promise<StatementResult> show(Statement.Schema statement, WorkCounters work) {
         boolean isList = statement instanceof Statement.ShowTables
                 || statement instanceof Statement.ShowDatabases
+                || statement instanceof ObjectStatement
                 || statement instanceof PrivilegeStatement;
         if (isList && transaction.changedCatalog().isEmpty()) {
             server.catalogCache().invalidate();
@@ -366,14 +391,14 @@ final class SchemaRunner {
             Statement.Schema statement, CatalogSnapshot catalog, Map<String, Principal> users) {
         ObjectRules rules = authorizer.rules(authorizer.own(users), catalog);
         rules.check(statement);
-        PrivilegeListing listing = new PrivilegeListing(
-                new GrantTargets(catalog, variables.database(), users), rules.user());
+        PrivilegeListing listing =
+                new PrivilegeListing(new GrantTargets(catalog, view.path(), users), rules.user());
         if (statement instanceof PrivilegeStatement.ShowGrants show) {
             return listing.grants(show);
         }
         return statement instanceof PrivilegeStatement.ShowDefaults show
                 ? listing.defaults(show.defaults())
-                : SchemaStatements.show(statement, rules.listedBy(statement), variables.database());
+                : SchemaStatements.show(statement, rules.listedBy(statement), view.path());
     }
 
     private static StatementResult result(SchemaStatements.Table table, WorkCounters work) {

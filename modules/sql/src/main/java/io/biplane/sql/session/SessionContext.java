@@ -5,6 +5,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.pgcatalog.CatalogTables;
@@ -15,6 +16,7 @@ import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Evaluators;
 import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.scalar.SequenceFunctions;
 import io.biplane.sql.scalar.SessionInfo;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.style.CatalogNames;
@@ -43,6 +45,12 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     private final long backendId;
     private Optional<SystemCatalog> catalog = Optional.empty();
     private long statementStartMicros;
+    private final SessionSequences sequences = new SessionSequences();
+
+    /** The value of {@code search_path} from which {@link #path} was parsed. */
+    private String pathText = "";
+
+    private SearchPath path = SearchPath.of("");
 
     /** What the running plan has asked for by {@code pg_sleep}. */
     private long sleepNanos;
@@ -68,6 +76,20 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
         this.backendId = server.nextBackendId();
     }
 
+    @Override
+    public SearchPath path() {
+        String text = variables.value("search_path");
+        if (!text.equals(pathText) || !variables.database().equals(path.database())) {
+            pathText = text;
+            path = SearchPath.parse(variables.database(), text, user());
+        }
+        return path;
+    }
+
+    SessionSequences sequences() {
+        return sequences;
+    }
+
     SettingStatements settings() {
         return settings;
     }
@@ -89,6 +111,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     void beginStatement() {
         statementStartMicros = nowMicros();
         fetched.clear();
+        sequences.begin();
         running = Optional.empty();
     }
 
@@ -164,7 +187,9 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
                     - server.environment().followerReadLagMicros()
                     - TimestampText.EPOCH_MICROS;
         }
-        return catalog().call(function, arguments);
+        return SequenceFunctions.NAMES.contains(function)
+                ? sequences.call(function, arguments)
+                : catalog().call(function, arguments);
     }
 
     @Override

@@ -92,7 +92,7 @@ public final class SqlSession {
         }
         variables.nodeId(server.environment().nodeId());
         this.controlPlane = ports.controlPlane();
-        this.authorizer = new Authorizer(user, controlPlane, variables, bounds);
+        this.authorizer = new Authorizer(user, controlPlane, view::path, bounds);
         this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);
         this.events = new SessionEvents(controlPlane, transaction, variables, bounds);
         this.savepoints = new SavepointStatements(
@@ -369,6 +369,7 @@ public final class SqlSession {
      * Rolls back and ends. A running statement's promise may still complete and is to be ignored.
      */
     public void close() {
+        view.sequences().close();
         transaction.close();
         bounds.close();
     }
@@ -589,7 +590,7 @@ public final class SqlSession {
         }
     }
 
-    /** There are no sequences and no temporary tables, and plans follow the catalog. */
+    /** There are no temporary tables, and plans follow the catalog. */
     private StatementResult discard(Statement.Discard discard, WorkCounters work) {
         if (discard == Statement.Discard.ALL) {
             if (transaction.state() != SessionState.IDLE) {
@@ -600,6 +601,9 @@ public final class SqlSession {
             settings.set(Statement.ResetAll.RESET_ALL, work);
             prepared.deallocate(new Statement.Deallocate(Optional.empty()));
             view.cursors().closeAll();
+        }
+        if (discard == Statement.Discard.ALL || discard == Statement.Discard.SEQUENCES) {
+            view.sequences().discard();
         }
         return StatementResult.done("DISCARD " + discard, work);
     }

@@ -9,6 +9,7 @@ import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
@@ -81,9 +82,8 @@ final class StatementRunner {
         this.plans = new PlanSource(server, connection, bounds, authorizer);
         this.past = new PastReads(server, connection, transaction, view, bounds);
         this.queries = new QueryRunner(server, ports, transaction, view, plans, past, bounds);
-        this.ranges = new RangeRunner(server, controlPlane, transaction, variables, plans, bounds);
-        this.fingerprints =
-                new FingerprintRunner(server, controlPlane, variables, past, bounds, plans);
+        this.ranges = new RangeRunner(server, controlPlane, transaction, view, plans, bounds);
+        this.fingerprints = new FingerprintRunner(server, controlPlane, view, past, bounds, plans);
         this.schema = new SchemaRunner(server, ports, transaction, view, plans, bounds, authorizer);
     }
 
@@ -141,6 +141,15 @@ final class StatementRunner {
             StatusRunner runner = new StatusRunner(controlPlane.status(), bounds);
             return queries.run(request(cancel.ids(), prepared), parameters, work)
                     .flatMap(ids -> runner.cancel(cancel, ids, work));
+        }
+        if (statement instanceof ObjectStatement.CreateTableAs create) {
+            PlanSource.Request request = request(create.query(), prepared);
+            return create.hasData()
+                    ? queries.run(request, parameters, work)
+                            .flatMap(result ->
+                                    schema.copy(create, result.columns(), result.rows(), work))
+                    : plan(request, work)
+                            .flatMap(plan -> schema.copy(create, plan.columns(), List.of(), work));
         }
         if (!parameters.isEmpty()) {
             throw new SqlException(
@@ -239,7 +248,7 @@ final class StatementRunner {
         return new PlanSource.Request(
                 statement,
                 prepared.sql(),
-                variables.database(),
+                view.path(),
                 // What is declared is sent, whether the statement uses it or not.
                 Math.max(
                         prepared.parsed().placeholderCount(),
@@ -423,6 +432,11 @@ final class StatementRunner {
         Statement statement = prepared.parsed().statement();
         if (statement instanceof Statement.Explain explain) {
             return describe(explain, prepared, work);
+        }
+        if (statement instanceof ObjectStatement.CreateTableAs create) {
+            return unchecked(request(create.query(), prepared), work)
+                    .map(compiled ->
+                            new StatementDescription(compiled.plan().parameterTypes(), List.of()));
         }
         if (statement instanceof Statement.Schema look && !SchemaStatements.isChange(look)) {
             return schema.run(look, work).map(StatementRunner::described);

@@ -17,22 +17,30 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A privilege that a plan needs on a stored table. It is kept with the plan and checked at each
  * run.
+ *
+ * @param view through which the table is read. Its owner needs the privilege, and the user does
+ *     not.
  */
 @NullMarked
-record TableUse(TableDescriptor table, ObjectPrivilege privilege) {
+record TableUse(TableDescriptor table, ObjectPrivilege privilege, Optional<TableDescriptor> view) {
+    TableUse(TableDescriptor table, ObjectPrivilege privilege) {
+        this(table, privilege, Optional.empty());
+    }
+
     /**
      * All that a bound statement needs. A table that it names and does not change needs SELECT; one
      * that only a foreign key leads to needs nothing. Source: CockroachDB's pages on INSERT,
      * UPSERT, UPDATE, DELETE and SPLIT AT.
      */
     static List<TableUse> of(Statement.Plannable statement, Binder.Result bound) {
-        List<TableDescriptor> read = new ArrayList<>(bound.tables());
+        List<TableDescriptor> read = new ArrayList<>(bound.named());
         List<TableDescriptor> targets = statement instanceof Statement.SplitPoints
-                ? bound.tables().subList(0, 1)
+                ? bound.named().subList(0, 1)
                 : bound.statement().changes().stream()
                         .map(BoundStatement.Change::table)
                         .toList();
@@ -47,6 +55,9 @@ record TableUse(TableDescriptor table, ObjectPrivilege privilege) {
                     .forEach(privilege -> uses.add(new TableUse(target, privilege)));
         }
         read.forEach(table -> uses.add(new TableUse(table, SELECT)));
+        bound.objects().indirect().stream()
+                .filter(use -> use.view().isPresent())
+                .forEach(use -> uses.add(new TableUse(use.object(), SELECT, use.view())));
         return uses.stream().filter(use -> !use.table().isSystem()).toList();
     }
 

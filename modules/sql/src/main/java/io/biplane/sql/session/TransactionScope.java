@@ -102,8 +102,9 @@ final class TransactionScope {
                 if (table.isSystem()) {
                     continue;
                 }
-                TableDescriptor known =
-                        used.putIfAbsent(table.databaseId() + "." + table.name(), table);
+                TableDescriptor known = used.putIfAbsent(
+                        table.databaseId() + "." + table.info().schema() + "." + table.name(),
+                        table);
                 boolean isAsKnown = known == null
                         ? isFirst || wasSoAtFirst(table)
                         : known.id() == table.id() && known.version() == table.version();
@@ -121,7 +122,10 @@ final class TransactionScope {
         private boolean wasSoAtFirst(TableDescriptor table) {
             return atFirst.filter(all -> all.database(table.databaseId()).isPresent())
                     .filter(all -> all.table(table.id()).isPresent()
-                                    || all.table(table.databaseId(), table.name())
+                                    || all.table(
+                                                    table.databaseId(),
+                                                    table.info().schema(),
+                                                    table.name())
                                             .isPresent()
                             ? all.isCurrent(table)
                             : table.indexes().isEmpty())

@@ -11,6 +11,7 @@ import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -36,14 +37,14 @@ final class ZoneRunner {
 
     private final ZonePort zones;
     private final CatalogSnapshot catalog;
-    private final String database;
+    private final SearchPath path;
     private final StatementBounds bounds;
 
-    /** @param database the session's */
-    ZoneRunner(ZonePort zones, CatalogSnapshot catalog, String database, StatementBounds bounds) {
+    /** @param path the session's */
+    ZoneRunner(ZonePort zones, CatalogSnapshot catalog, SearchPath path, StatementBounds bounds) {
         this.zones = zones;
         this.catalog = catalog;
-        this.database = database;
+        this.path = path;
         this.bounds = bounds;
     }
 
@@ -101,7 +102,7 @@ final class ZoneRunner {
             return ZoneId.DEFAULT;
         }
         if (written.get() instanceof RangeStatement.Relation relation) {
-            IndexNames.Resolved found = IndexNames.resolve(catalog, database, relation);
+            IndexNames.Resolved found = IndexNames.resolve(catalog, path, relation);
             return relation instanceof RangeStatement.OfTable
                     ? ZoneId.of(found.table().id())
                     : new ZoneId(

@@ -68,6 +68,9 @@ public abstract class Kind {
     public static final Kind UNKNOWN =
             new TextKind(new Entry("unknown", 705, 0, Category.UNKNOWN), "unknown", List.of());
 
+    /** The oids of enums begin here, as those of tables do. */
+    public static final int FIRST_USER_OID = 100_000;
+
     /** Families within which values are converted freely. Source: {@code pg_type.typcategory}. */
     public enum Category {
         ARRAY,
@@ -117,6 +120,11 @@ public abstract class Kind {
     /** The id of the type of arrays of this kind; 0 if there are none. */
     public final int arrayOid() {
         return entry.arrayOid();
+    }
+
+    /** Whether it is an enum, or an array of one. */
+    public final boolean isUserDefined() {
+        return entry.oid() >= FIRST_USER_OID;
     }
 
     public final Category category() {
@@ -491,10 +499,11 @@ public abstract class Kind {
         return entry.oid();
     }
 
-    /** There is one object a kind. */
+    /** A built-in kind has one object. An enum has one for each descriptor that holds it. */
     @Override
     public final boolean equals(Object other) {
-        return this == other;
+        return this == other
+                || isUserDefined() && other instanceof Kind kind && kind.oid() == oid();
     }
 
     @Override

@@ -21,6 +21,7 @@ public final class Parameters {
     private final List<SqlType> types = new ArrayList<>();
     private final SessionInfo constants;
     private SessionNeed need = SessionNeed.NONE;
+    private UserTypes userTypes = UserTypes.NONE;
 
     /** {@code declared} may be shorter than {@code count} and hold UNKNOWN. */
     public Parameters(int count, List<SqlType> declared) {
@@ -55,6 +56,15 @@ public final class Parameters {
         }
         Scalar settled = new Scalar.Parameter(index, known);
         return known.equals(type.base()) ? settled : new Scalar.Cast(settled, type.base(), false);
+    }
+
+    /** The enums that casts can name. */
+    public UserTypes userTypes() {
+        return userTypes;
+    }
+
+    public void useTypes(UserTypes known) {
+        userTypes = known;
     }
 
     /** What constants are computed with. */

@@ -34,11 +34,21 @@ public final class TypeNames {
 
     /** The type {@code name} stands for; fails with 42704, 0A000 or 42601. */
     public static SqlType resolve(TypeName name) {
+        return resolve(name, UserTypes.NONE);
+    }
+
+    public static boolean isBuiltIn(TypeName name) {
+        return Types.named(name.name()).isPresent();
+    }
+
+    /** The same where it may be one of {@code userTypes}. */
+    public static SqlType resolve(TypeName name, UserTypes userTypes) {
         if (name.name().equals("float") && name.arguments().size() == 1) {
             return resolve(new TypeName(floatOf(name), List.of(), name.isArray(), name.position()));
         }
         Kind kind = Types.named(name.name())
                 .filter(known -> known != Kind.UNKNOWN)
+                .or(() -> userTypes.find(name.name()))
                 .orElseThrow(() -> unknown(name));
         Kind whole = name.isArray() ? Types.arrayOf(kind).orElseThrow(() -> unknown(name)) : kind;
         if (name.arguments().isEmpty()) {

@@ -29,8 +29,9 @@ public final class GcJobs implements DroppedData {
         return tables(
                 transaction,
                 List.of(id),
-                "DROP TABLE " + Unparser.name(name.database()) + ".public."
-                        + Unparser.name(name.table()));
+                "DROP TABLE " + Unparser.name(name.database()) + "."
+                        + (name.isInCreatedSchema() ? Unparser.name(name.schema()) : name.schema())
+                        + "." + Unparser.name(name.table()));
     }
 
     @Override

@@ -23,7 +23,11 @@ final class ParameterDecoder {
     static List<SqlType> types(List<Integer> oids) {
         List<SqlType> types = new ArrayList<>(oids.size());
         for (int oid : oids) {
-            types.add(oid == 0 ? SqlType.UNKNOWN : SqlType.of(kind(oid)));
+            // An enum is inferred, because its oid means nothing without the catalog.
+            types.add(
+                    oid == 0 || oid >= Kind.FIRST_USER_OID
+                            ? SqlType.UNKNOWN
+                            : SqlType.of(kind(oid)));
         }
         return types;
     }
@@ -64,6 +68,10 @@ final class ParameterDecoder {
     }
 
     private static Object value(Kind kind, byte[] bytes, boolean isBinary, TextStyle style) {
+        if (kind.isUserDefined() && !isBinary) {
+            // The plan parses it: the enum may have more labels by now.
+            return Utf8.decode(bytes);
+        }
         // Text is the same in both formats, and has to be right in both.
         boolean isText = !isBinary || kind.category() == Kind.Category.STRING;
         return isText ? kind.parse(Utf8.decode(bytes), style) : kind.fromParameter(bytes);

@@ -2,8 +2,6 @@ package io.biplane.sqlserver.wire;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
-import io.biplane.base.codec.CorruptDataException;
-import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.sql.codec.ValueCodec;
 import io.biplane.sql.error.ErrorCodec;
 import io.biplane.sql.error.SqlError;
@@ -11,9 +9,8 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.ResultColumn;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
-import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.types.registry.KindCodec;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +29,8 @@ final class ResultCodec {
     static void write(ByteWriter out, StatementResult result) {
         out.varint(result.columns().size());
         for (ResultColumn column : result.columns()) {
-            out.text(column.name())
-                    .varint(column.type().kind().oid())
-                    .varint(column.type().width())
-                    .varint(column.type().scale());
+            KindCodec.write(out.text(column.name()), column.type().kind());
+            out.varint(column.type().width()).varint(column.type().scale());
         }
         out.varint(result.rows().size());
         for (Row row : result.rows()) {
@@ -72,10 +67,6 @@ final class ResultCodec {
     }
 
     private static SqlType readType(ByteReader in) {
-        int oid = in.varint32();
-        Kind kind = Types.withOid(oid)
-                .orElseThrow(() ->
-                        new CorruptDataException(Reason.MALFORMED, "no type has the id " + oid));
-        return new SqlType(kind, in.varint32(), in.varint32());
+        return new SqlType(KindCodec.read(in), in.varint32(), in.varint32());
     }
 }

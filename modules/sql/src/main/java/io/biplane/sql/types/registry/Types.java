@@ -11,6 +11,7 @@ import io.biplane.sql.types.array.ArrayKind;
 import io.biplane.sql.types.array.ElementsKind;
 import io.biplane.sql.types.array.RecordKind;
 import io.biplane.sql.types.array.VectorKind;
+import io.biplane.sql.types.enums.EnumKind;
 import io.biplane.sql.types.json.JsonAccumulator;
 import io.biplane.sql.types.json.JsonKind;
 import io.biplane.sql.types.json.JsonOperators;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * All kinds of values, and what they bring along, found by name, object id or signature. Filled
@@ -172,7 +174,7 @@ public final class Types {
      * can go, as in PostgreSQL: to it by assignment, from it when asked.
      */
     public static Optional<Conversion> conversion(Kind from, Kind to) {
-        if (from == to) {
+        if (from.equals(to)) {
             return Optional.of(new Conversion(from, to, Context.IMPLICIT, Conversion.SAME));
         }
         Conversion declared = CONVERSIONS.get(edge(from, to));
@@ -235,6 +237,15 @@ public final class Types {
      * them.
      */
     public static Optional<OperatorSignature> infix(String symbol, Kind left, Kind right) {
+        Optional<Kind> ofEnums = Stream.of(left, right)
+                .filter(kind -> kind.isUserDefined() && kind.element().isPresent())
+                .findFirst();
+        if (ofEnums.isPresent()) {
+            return new OperatorSearch(ofEnums.get().operators().stream()
+                            .filter(operator -> operator.symbol().equals(symbol))
+                            .toList())
+                    .infix(left, right);
+        }
         OperatorSearch search = search(symbol);
         boolean areReal = (left == Kind.FLOAT4 || right == Kind.FLOAT4)
                 && common(left, right).equals(Optional.of(Kind.FLOAT4));
@@ -245,6 +256,9 @@ public final class Types {
 
     /** The kind of arrays of {@code element}; empty if there are none. */
     public static Optional<Kind> arrayOf(Kind element) {
+        if (element instanceof EnumKind defined) {
+            return Optional.of(defined.array());
+        }
         return element.arrayOid() == 0 ? Optional.empty() : withOid(element.arrayOid());
     }
 

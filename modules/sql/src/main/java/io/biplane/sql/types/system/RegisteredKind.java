@@ -2,8 +2,6 @@ package io.biplane.sql.types.system;
 
 import static io.biplane.sql.types.Conversion.Context.IMPLICIT;
 
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.style.TextStyle;
@@ -35,10 +33,10 @@ public final class RegisteredKind extends OidKind {
         this.alike = List.copyOf(alike);
     }
 
-    /** Names of types are the same for everybody, all others are in a catalog. */
+    /** All but the names of built-in types are in a catalog. */
     @Override
     public boolean isStyled() {
-        return names == ObjectNames.NONE;
+        return true;
     }
 
     @Override
@@ -61,11 +59,7 @@ public final class RegisteredKind extends OidKind {
         if (name.matches("[0-9]+")) {
             return super.parse(name);
         }
-        return isStyled()
-                ? style.names().oid(sqlName(), name)
-                : names.oid(name)
-                        .orElseThrow(() -> new SqlException(
-                                SqlState.UNDEFINED_OBJECT, "type \"" + name + "\" does not exist"));
+        return names.oid(name).orElseGet(() -> style.names().oid(sqlName(), name));
     }
 
     /** Without a catalog its number. */
@@ -78,7 +72,9 @@ public final class RegisteredKind extends OidKind {
     @Override
     public String format(Object value, TextStyle style) {
         long oid = (Long) value;
-        return isStyled() && oid != 0 ? style.names().name(sqlName(), oid) : format(value);
+        return oid == 0
+                ? none
+                : names.name(oid).orElseGet(() -> style.names().name(sqlName(), oid));
     }
 
     @Override

@@ -1,0 +1,84 @@
+package io.biplane.recovery.restore;
+
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.SequenceNames;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.catalog.ViewDefinition;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+
+/** The links among restored tables, views, sequences, types and schemas. */
+@NullMarked
+final class RestoredObjects {
+    private RestoredObjects() {}
+
+    /** Fails if a view among {@code ids}, which are those of the backup, reads something else. */
+    static void checkComplete(CatalogSnapshot backup, Set<Long> ids) {
+        for (long id : ids) {
+            TableDescriptor view = backup.table(id).orElseThrow();
+            for (ViewDefinition.Source source :
+                    view.info().view().map(ViewDefinition::sources).orElse(List.of())) {
+                if (source.id() > 0 && !ids.contains(source.id())) {
+                    throw SqlError.of(
+                                    SqlState.UNCATEGORIZED,
+                                    "cannot restore view \"" + view.name()
+                                            + "\" without referenced table \""
+                                            + String.join(".", source.written()) + "\"")
+                            .hint("Restore both, or leave the view out.")
+                            .toException();
+                }
+            }
+        }
+    }
+
+    /**
+     * Whether RESTORE TABLE uses an object that has the name of one in the backup: a schema, an
+     * enum that has all its values at their positions, or a sequence that no table owns.
+     */
+    static boolean standsFor(TableDescriptor existing, TableDescriptor restored) {
+        ObjectType type = restored.info().type();
+        return existing.info().type() == type
+                && switch (type) {
+                    case SCHEMA -> true;
+                    case TYPE ->
+                        ObjectLinks.enumOf(existing)
+                                .values()
+                                .containsAll(ObjectLinks.enumOf(restored).values());
+                    case SEQUENCE ->
+                        restored.info().sequence().orElseThrow().owner().isEmpty();
+                    case TABLE, VIEW -> false;
+                };
+    }
+
+    /**
+     * @param ids the new id of each restored object, by its id in the backup
+     * @param existing the objects that stand for restored ones, likewise
+     * @param database the name of the one that takes {@code object}
+     */
+    static TableDescriptor rewrite(
+            TableDescriptor object,
+            Map<Long, Long> ids,
+            Map<Long, TableDescriptor> existing,
+            String database) {
+        LongUnaryOperator newId =
+                id -> existing.containsKey(id) ? existing.get(id).id() : ids.getOrDefault(id, 0L);
+        TableDescriptor typed = ObjectLinks.withTypes(
+                object.toBuilder().info(object.info().withIds(newId)).build(),
+                kind -> Optional.ofNullable(existing.get(kind.id()))
+                        .map(ObjectLinks::enumOf)
+                        .orElseGet(() -> kind.with(newId.applyAsLong(kind.id()), kind.values())));
+        return SequenceNames.renamed(
+                typed, name -> new QualifiedName(database, name.schema(), name.table()));
+    }
+}

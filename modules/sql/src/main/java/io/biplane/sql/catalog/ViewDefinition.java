@@ -1,0 +1,86 @@
+package io.biplane.sql.catalog;
+
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * The query of a view, and what its names meant when the view was created.
+ *
+ * @param sql canonical text
+ */
+@NullMarked
+public record ViewDefinition(String sql, List<Source> sources) {
+    /**
+     * A relation or type that the query names.
+     *
+     * @param written the parts of the name in the query
+     * @param id negative for a system table
+     * @param columns the names, by id, of the columns that it had. Later ones stay out of
+     *     {@code *}.
+     */
+    public record Source(List<String> written, long id, SortedMap<Integer, String> columns) {}
+
+    public ViewDefinition {
+        sources = List.copyOf(sources);
+    }
+
+    public ViewDefinition withSql(String text) {
+        return new ViewDefinition(text, sources);
+    }
+
+    public Optional<Source> source(List<String> written) {
+        return sources.stream()
+                .filter(source -> source.written().equals(written))
+                .findFirst();
+    }
+
+    ViewDefinition withIds(LongUnaryOperator ids) {
+        return new ViewDefinition(
+                sql,
+                sources.stream()
+                        .map(source -> source.id() < 0
+                                ? source
+                                : new Source(
+                                        source.written(),
+                                        ids.applyAsLong(source.id()),
+                                        source.columns()))
+                        .toList());
+    }
+
+    void write(ByteWriter out) {
+        out.text(sql).varint(sources.size());
+        for (Source source : sources) {
+            out.varint(source.written().size());
+            source.written().forEach(out::text);
+            out.signedVarint(source.id()).varint(source.columns().size());
+            source.columns().forEach((id, name) -> out.varint(id).text(name));
+        }
+    }
+
+    static ViewDefinition read(ByteReader in) {
+        String sql = in.text();
+        List<Source> sources = new ArrayList<>();
+        for (int left = in.count(1); left > 0; left--) {
+            List<String> written = new ArrayList<>();
+            for (int parts = in.count(1); parts > 0; parts--) {
+                written.add(in.text());
+            }
+            long id = in.signedVarint();
+            TreeMap<Integer, String> columns = new TreeMap<>();
+            for (int count = in.count(1); count > 0; count--) {
+                columns.put(in.varint32(), in.text());
+            }
+            sources.add(new Source(written, id, columns));
+        }
+        return new ViewDefinition(sql, sources);
+    }
+}

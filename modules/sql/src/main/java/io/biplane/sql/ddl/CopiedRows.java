@@ -1,0 +1,50 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.bind.BoundStatement;
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.Promise;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * The result of the query of CREATE TABLE AS.
+ *
+ * @param rowIds gives the keys of the rows
+ */
+@NullMarked
+public record CopiedRows(
+        List<BoundStatement.Output> outputs, List<Object[]> rows, LongSupplier rowIds) {
+    /** Buffers the descriptor and the rows, so both appear at once or not at all. */
+    Promise<?> create(ObjectStatement.CreateTableAs create, CatalogEdit edit) {
+        TableDescriptor model = TableDefinitions.keyless(
+                create.name(), ViewStatements.columns(outputs, create.columns()));
+        return edit.place(ObjectType.TABLE, create)
+                .then(place -> place.ifPresent(free -> {
+                    // The query may have run by an older version of an enum.
+                    TableDescriptor table = ObjectLinks.withTypes(
+                            ColumnObjects.of(edit).resolved(free.holding(model)),
+                            kind -> edit.catalog()
+                                    .table(kind.id())
+                                    .map(ObjectLinks::enumOf)
+                                    .orElseThrow(
+                                            () -> SqlError.restart("a type was dropped meanwhile")
+                                                    .toException()));
+                    edit.create(free, table);
+                    StoredTable stored = edit.store().stored(table);
+                    for (Object[] values : rows) {
+                        Object[] row = Arrays.copyOf(values, values.length + 1);
+                        row[values.length] = rowIds.getAsLong();
+                        edit.transaction().put(stored.key(row), stored.value(row));
+                    }
+                }));
+    }
+}

@@ -1,0 +1,123 @@
+package io.biplane.sql.ddl;
+
+import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.Query.TableName;
+import io.biplane.sql.bind.TableNames;
+import io.biplane.sql.catalog.ObjectInfo;
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.catalog.ObjectType;
+import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.SequenceNames;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.Promise;
+import io.biplane.sql.privilege.Acl;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Runs each {@link ObjectStatement.Change} . */
+@NullMarked
+final class ObjectStatements {
+    private final CatalogEdit edit;
+
+    ObjectStatements(CatalogEdit edit) {
+        this.edit = edit;
+    }
+
+    Promise<?> run(ObjectStatement.Change statement) {
+        if (statement instanceof ObjectStatement.CreateSequence create) {
+            return new SequenceStatements(edit).create(create);
+        }
+        if (statement instanceof ObjectStatement.AlterSequence alter) {
+            return new SequenceStatements(edit).alter(alter);
+        }
+        if (statement instanceof ObjectStatement.CreateView create) {
+            return new ViewStatements(edit).create(create);
+        }
+        if (statement instanceof ObjectStatement.CreateTableAs create) {
+            return edit.session().copied().orElseThrow().create(create, edit);
+        }
+        if (statement instanceof ObjectStatement.CreateEnum create) {
+            return new EnumStatements(edit).create(create);
+        }
+        if (statement instanceof ObjectStatement.CreateSchema create) {
+            return createSchema(create);
+        }
+        if (statement instanceof ObjectStatement.Rename rename) {
+            return edit.find(rename.type(), rename.name(), rename.isIfExists())
+                    .<Promise<?>>map(object -> rename(object, rename.newName()))
+                    .orElseGet(() -> Promise.ready(true));
+        }
+        if (statement instanceof ObjectStatement.Drop drop) {
+            return new ObjectDependencies(edit).drop(drop);
+        }
+        if (statement instanceof ObjectStatement.AddValue add) {
+            new EnumStatements(edit).addValue(add);
+        } else if (statement instanceof ObjectStatement.Comment comment) {
+            CommentTarget.of(comment, edit.catalog(), edit.session().path())
+                    .set(comment.text(), edit);
+        } else {
+            throw InvariantViolation.noCase(statement);
+        }
+        return Promise.ready(true);
+    }
+
+    private Promise<?> createSchema(ObjectStatement.CreateSchema create) {
+        TableName name = create.name();
+        QualifiedName full = TableNames.ofSchema(name, edit.session().database());
+        TableNames.database(edit.catalog(), new Name(full.database(), name.position()));
+        TableNames.checkMayCreate(full, name.position());
+        if (name.table().startsWith("pg_")) {
+            throw SqlError.of(
+                            SqlState.RESERVED_NAME,
+                            "unacceptable schema name \"" + name.table() + "\"")
+                    .at(name.position())
+                    .detail("The prefix \"pg_\" is reserved for system schemas.")
+                    .toException();
+        }
+        if (TableNames.isBuiltIn(name.table()) || edit.catalog().table(full).isPresent()) {
+            if (create.isIfNotExists()) {
+                return Promise.ready(true);
+            }
+            throw NewObject.taken(ObjectType.SCHEMA, name.table(), name.position());
+        }
+        return edit.store()
+                .name(edit.transaction(), full)
+                .flatMap(entry -> NewObject.at(
+                        entry, edit.store(), edit.transaction(), edit.session(), ObjectType.SCHEMA))
+                .then(place -> edit.create(
+                        place,
+                        place.describing(ObjectInfo.of(ObjectType.SCHEMA), List.of())
+                                .with(create.owner().map(Acl::of).orElse(place.acl()), 1)));
+    }
+
+    /** The defaults and views that call a sequence get its new name. */
+    Promise<?> rename(TableDescriptor object, Name newName) {
+        new ObjectDependencies(edit).checkUnusedByViews(object, Optional.empty(), "rename");
+        QualifiedName old = edit.catalog().qualifiedName(object);
+        QualifiedName next = old.withTable(newName.text());
+        return edit.store().name(edit.transaction(), next).flatMap(entry -> {
+            if (entry.tableId().isPresent()) {
+                throw NewObject.taken(object.info().type(), newName.text(), newName.position());
+            }
+            return NewObject.whenFree(entry, edit.session()).map(free -> {
+                edit.store().drop(edit.transaction(), object.id(), old);
+                edit.store()
+                        .create(
+                                edit.transaction(),
+                                next,
+                                object.next().name(newName.text()).build());
+                ObjectLinks.dependents(edit.catalog(), object)
+                        .forEach(other -> edit.change(SequenceNames.renamed(
+                                other, name -> name.equals(old) ? next : name)));
+                return true;
+            });
+        });
+    }
+}

@@ -1,0 +1,49 @@
+package io.biplane.sql.types.registry;
+
+import io.biplane.base.codec.ByteReader;
+import io.biplane.base.codec.ByteWriter;
+import io.biplane.base.codec.CorruptDataException;
+import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumValue;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A kind as bytes: its oid and, for an enum or an array of one, the enum's definition. */
+@NullMarked
+public final class KindCodec {
+    private KindCodec() {}
+
+    public static void write(ByteWriter out, Kind kind) {
+        out.varint(kind.oid());
+        if (kind.isUserDefined()) {
+            EnumKind defined = EnumKind.within(kind).orElseThrow();
+            out.varint(defined.id()).text(defined.schema()).text(defined.sqlName());
+            out.varint(defined.values().size());
+            defined.values().forEach(value -> value.write(out));
+        }
+    }
+
+    /** Throws {@link CorruptDataException} for a kind that this build does not have. */
+    public static Kind read(ByteReader in) {
+        int oid = in.varint32();
+        if (oid < Kind.FIRST_USER_OID) {
+            return Types.withOid(oid)
+                    .orElseThrow(() -> new CorruptDataException(
+                            CorruptDataException.Reason.UNKNOWN_TYPE,
+                            "this build has no type " + oid));
+        }
+        long id = in.varint();
+        String schema = in.text();
+        String name = in.text();
+        List<EnumValue> values = new ArrayList<>();
+        for (int left = in.count(Double.BYTES); left > 0; left--) {
+            values.add(EnumValue.read(in));
+        }
+        EnumKind defined = new EnumKind(id, schema, name, values);
+        return oid == defined.oid() ? defined : defined.array();
+    }
+}

@@ -1,0 +1,31 @@
+package io.biplane.sql.typing;
+
+import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.enums.EnumKind;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the enums that type names stand for. */
+@NullMarked
+@FunctionalInterface
+public interface UserTypes {
+    UserTypes NONE = name -> Optional.empty();
+
+    /** @param name of the type, after that of its schema and a dot if that was written */
+    Optional<EnumKind> find(String name);
+
+    /**
+     * The enums among some types. Stored expressions are bound without a catalog, and can name the
+     * types of their columns.
+     */
+    static UserTypes among(List<SqlType> types) {
+        return name -> types.stream()
+                .flatMap(type -> EnumKind.within(type.kind()).stream())
+                .filter(kind -> name.equals(kind.sqlName())
+                        || name.equals(kind.schema() + "." + kind.sqlName()))
+                .findFirst();
+    }
+}
