@@ -15,13 +15,14 @@ clusters:
     zone_configs:
       main: { range_max_bytes: 3KiB }
 
+# A client whose gateway loses power waits out its timeout, which has to end well before the last window.
 load:
-  kv: { virtual_cluster: main, workload: kv, clients: 4, rate: 15/s, read_percent: 50, keys: 60, timeout: 20s }
-  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 10/s, accounts: 8, max_transfer: 1000000, timeout: 20s }
-  lists: { virtual_cluster: main, workload: append, clients: 4, rate: 6/s, lists: 8, max_txn_length: 3, think: 5ms..50ms, timeout: 20s }
-  records: { virtual_cluster: main, workload: records, clients: 3, rate: 6/s, rows: 10, timeout: 20s }
+  kv: { virtual_cluster: main, workload: kv, clients: 4, rate: 15/s, read_percent: 50, keys: 60, timeout: 12s }
+  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 10/s, accounts: 8, max_transfer: 1000000, timeout: 12s }
+  lists: { virtual_cluster: main, workload: append, clients: 4, rate: 6/s, lists: 8, max_txn_length: 3, think: 5ms..50ms, timeout: 12s }
+  records: { virtual_cluster: main, workload: records, clients: 3, rate: 6/s, rows: 10, timeout: 12s }
   # Long transactions on few rows, so that some always hold locks and others wait for them.
-  crowd: { virtual_cluster: main, workload: append, model: closed, clients: 6, rate: 60/s, lists: 4, max_txn_length: 8, think: 20ms..40ms, timeout: 20s, until: 6s }
+  crowd: { virtual_cluster: main, workload: append, model: closed, clients: 6, rate: 60/s, lists: 4, max_txn_length: 8, think: 20ms..40ms, timeout: 12s, until: 6s }
 
 timeline:
   # Before the random faults: a deadlock, a staged transaction to recover, and in most seeds abandoned locks to push.

@@ -386,7 +386,8 @@ final class Requests {
                 ? execute.batch()
                 : leasing.lease().map(execute.batch()::narrowedUnder).orElseGet(execute::batch);
         Evaluation evaluation = waits.evaluate(evaluator, batch, state.descriptor(), clock().now());
-        if (needsLease) {
+        // A request about locks reads no row and takes no latch, so it may overtake a split.
+        if (needsLease && !(batch.requests().get(0) instanceof KvRequest.OfLocks)) {
             context.observer().serves(context.self(), state, evaluation.at());
             if (context.services().isMeasuring()) {
                 context.services().measured(new LeaseMeasurement.Served(context.range()));

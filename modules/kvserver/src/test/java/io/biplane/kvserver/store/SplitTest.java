@@ -10,7 +10,9 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.base.random.Latency;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
@@ -81,6 +83,28 @@ class SplitTest {
         }
         assertThat(cluster.invariants.differentRows()).isEmpty();
         cluster.invariants.sweep();
+    }
+
+    /** The followers apply the split long before the leaseholder, whose disk is slow. */
+    @Test
+    void when_locksAreListedDuringASplit_then_noInvariantIsViolated() {
+        try (KvCluster cluster = ready(KvCluster.Spec.of(3))) {
+            int holder = cluster.leaseholder(LEFT).orElseThrow();
+            cluster.ask(holder, new KvRequest.Split(RIGHT, Timestamp.MAX));
+            cluster.host(holder).disk().syncLatency(Latency.fixed(300 * MILLIS));
+            List<BatchReply> replies = new ArrayList<>();
+            cluster.call(holder, cluster.newTxn(holder), replies::add, SPLIT);
+            for (int i = 0; i < 100; i++) {
+                cluster.call(
+                        holder,
+                        cluster.newTxn(holder),
+                        replies::add,
+                        new KvRequest.QueryLocks(Span.of(LEFT)));
+                cluster.run(20 * MILLIS);
+            }
+            cluster.run(2 * SECONDS);
+            assertThat(replies).hasSize(101).hasOnlyElementsOfType(BatchReply.Ok.class);
+        }
     }
 
     private static int follower(KvCluster cluster) {
