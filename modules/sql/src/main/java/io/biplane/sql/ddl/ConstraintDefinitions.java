@@ -8,6 +8,7 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraint;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -108,7 +109,7 @@ public final class ConstraintDefinitions {
 
     private static void checkReferable(
             TableDescriptor parent, TableDescriptor child, int position) {
-        if (parent.isSystem()) {
+        if (parent.isSystem() || parent.info().type() != ObjectType.TABLE) {
             throw new SqlException(
                     SqlState.WRONG_OBJECT_TYPE,
                     "referenced relation \"" + parent.name() + "\" is not a table",
