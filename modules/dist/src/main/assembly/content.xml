@@ -8,6 +8,7 @@
   </files>
   <fileSets>
     <fileSet><directory>../../scenarios</directory><outputDirectory>scenarios</outputDirectory></fileSet>
+    <fileSet><directory>../scenario/src/main/resources/io/biplane/scenario/lesson</directory><outputDirectory>lessons</outputDirectory></fileSet>
     <fileSet><directory>../../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
     <fileSet>
       <directory>../../examples</directory><outputDirectory>examples</outputDirectory>

@@ -54,6 +54,7 @@ class ArchiveTest {
                 "biplane",
                 "docs",
                 "examples",
+                "lessons",
                 "lib",
                 "scenarios",
                 "simulations"));

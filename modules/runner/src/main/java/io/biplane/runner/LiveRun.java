@@ -4,10 +4,15 @@ import io.biplane.explain.cause.Voters;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.budget.ClusterHealth;
+import io.biplane.runner.expect.LoadMeasures;
+import io.biplane.runner.expect.StreamMeasures;
 import io.biplane.runner.step.Waiting;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.client.ClientConfig;
 import io.biplane.testbed.client.Loads;
@@ -18,6 +23,7 @@ import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.observe.RunRecorder;
 
 import java.util.List;
+import java.util.OptionalDouble;
 
 /**
  * A scenario's world that somebody looks at and takes part in: it has no horizon and no verdict,
@@ -162,6 +168,29 @@ public final class LiveRun implements AutoCloseable {
                 new Conditions(world, targets, recorder),
                 observer,
                 zeroNanos);
+    }
+
+    /** Whether a state of nodes, versions or streams holds now. Events are not kept. */
+    public boolean holds(Condition condition) {
+        return new Conditions(world, targets, recorder).holds("state", condition);
+    }
+
+    /** The machines that some targets mean now; none if no node has the role. */
+    public List<String> resolve(List<Target> named) {
+        return targets.resolve("state", List.of(named), any -> true)
+                .map(sides -> sides.get(0))
+                .orElse(List.of());
+    }
+
+    /** A load's metric in a window that has ended; empty if there was nothing to measure. */
+    public OptionalDouble measure(Metric.OfLoad metric, Samples.Window window) {
+        return LoadMeasures.soFar(metric, loads(), window);
+    }
+
+    /** The same for a stream. */
+    public OptionalDouble measure(Metric.OfStream metric, Samples.Window window) {
+        return new StreamMeasures(world.streams().results(sinceZeroNanos()).courses())
+                .value(metric, window);
     }
 
     /** When the loads and the timeline began, in simulation time. */

@@ -153,6 +153,7 @@ public final class BiplaneCommand implements Runnable {
         Map<String, Entry> commands = new LinkedHashMap<>();
         commands.put("run", new Entry(RunCommand.class, RunCommand::new));
         commands.put("demo", new Entry(DemoCommand.class, DemoCommand::new));
+        commands.put("lesson", new Entry(LessonCommand.class, LessonCommand::new));
         commands.put("lint", new Entry(LintCommand.class, LintCommand::new));
         commands.put("workload", new Entry(WorkloadCommand.class, WorkloadCommand::new));
         commands.put("node", new Entry(NodeCommand.class, NodeCommand::new));

@@ -7,6 +7,7 @@ import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.report.export.JsonText;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
@@ -29,7 +30,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** {@code biplane lint}: checks scenario files and shows every mistake at once. */
-@Command(name = "lint", description = "Check scenario files and report all errors.")
+@Command(name = "lint", description = "Check scenario and lesson files and report all errors.")
 final class LintCommand implements Callable<Integer> {
     /** Our choice: one of five choices is missed in one file of a thousand. */
     private static final int OTHER_SEEDS = 32;
@@ -103,6 +104,7 @@ final class LintCommand implements Callable<Integer> {
 
     /** Only the choice that a seed draws is held against the cluster, so further seeds draw. */
     private ScenarioFile load(Path path) throws InvalidScenario {
+        LessonCommand.read(path, Overrides.NONE);
         ScenarioFile file = scenarioFlags.load(path, environment);
         Set<Problem> found = new TreeSet<>(Problem.IN_FILE_ORDER);
         for (Scenario scenario : file.scenarios(file.seed())) {

@@ -53,7 +53,8 @@ public final class Console {
         simulation.inbox().onInput(CHANNEL, line -> perform((String) line));
     }
 
-    private void add(ConsoleCommand command) {
+    /** Adds a command, such as that of a lesson. */
+    public void add(ConsoleCommand command) {
         commands.put(command.name(), command);
     }
 
@@ -89,8 +90,15 @@ public final class Console {
 
     private void perform(String line) {
         long number = ++lineCount;
-        Answer answer = (text, isError) ->
-                simulation.egress().send(CHANNEL, new ConsoleOutput(number, text, true, isError));
+        perform(
+                line,
+                (text, isError) -> simulation
+                        .egress()
+                        .send(CHANNEL, new ConsoleOutput(number, text, true, isError)));
+    }
+
+    /** Carries out a line that follows from recorded input, and is not recorded itself. */
+    public void perform(String line, Answer answer) {
         String trimmed = line.strip();
         if (trimmed.equals(ESCAPED_PASSWORD)) {
             answer.error("a step with a password cannot have backslashes or doubled quotes;"

@@ -1,7 +1,7 @@
 package io.biplane.gateway.console;
 
 /** What one word behind a backslash does. */
-interface ConsoleCommand {
+public interface ConsoleCommand {
     /** The word. */
     String name();
 

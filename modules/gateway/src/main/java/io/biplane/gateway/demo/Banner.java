@@ -1,9 +1,11 @@
 package io.biplane.gateway.demo;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.gateway.live.Endpoints;
 import io.biplane.gateway.live.Ports;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.runner.live.DemoRequest;
+import io.biplane.scenario.lesson.Lesson;
 import io.biplane.scenario.model.ClusterSpec;
 
 import java.nio.file.Path;
@@ -40,6 +42,21 @@ final class Banner {
     }
 
     String text() {
+        return scenario.lesson().map(this::lessonText).orElseGet(this::demoText);
+    }
+
+    private String lessonText(Lesson lesson) {
+        StringBuilder text = new StringBuilder(
+                "#\n# Biplane lesson: " + Visible.line(lesson.title())
+                        + "\n# Open the console in a browser. Virtual time is paused between the steps.\n");
+        addAddresses(text);
+        return text.append(
+                        "#\n# Without a browser, \\lesson shows the page, and \\lesson next [GUESS] goes on."
+                                + " \\q quits.\n#\n")
+                .toString();
+    }
+
+    private String demoText() {
         ClusterSpec first = scenario.clusters().get(0);
         boolean isAlone = endpoints.size() == 1;
         int nodes = first.founders().size();
@@ -49,17 +66,7 @@ final class Banner {
                         : "two simulated clusters")
                 + ". It is not a CockroachDB product.\n# Nothing is saved unless you record the"
                 + " session (\\record FILE). Time runs at x1 (\\time pause, \\time x10).\n");
-        certificate.ifPresent(file -> text.append(
-                "# Certificate: " + file + " (sslmode=verify-full&sslrootcert=FILE checks it)\n"));
-        endpoints
-                .get(0)
-                .web()
-                .ifPresent(web -> web.consolePort()
-                        .ifPresent(
-                                port -> text.append("#\n# Console: " + urls.console(port) + "\n")));
-        for (int i = 0; i < endpoints.size(); i++) {
-            addCluster(text, i);
-        }
+        addAddresses(text);
         if (request.cluster().standby().isPresent()) {
             addStream(text);
         }
@@ -72,6 +79,20 @@ final class Banner {
                     + scenario.clusters().get(1).name() + ".system switches.\n");
         }
         return text.append("#\n").toString();
+    }
+
+    private void addAddresses(StringBuilder text) {
+        certificate.ifPresent(file -> text.append(
+                "# Certificate: " + file + " (sslmode=verify-full&sslrootcert=FILE checks it)\n"));
+        endpoints
+                .get(0)
+                .web()
+                .ifPresent(web -> web.consolePort()
+                        .ifPresent(
+                                port -> text.append("#\n# Console: " + urls.console(port) + "\n")));
+        for (int i = 0; i < endpoints.size(); i++) {
+            addCluster(text, i);
+        }
     }
 
     private void addCluster(StringBuilder text, int index) {

@@ -1,6 +1,8 @@
 package io.biplane.gateway.demo;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.gateway.live.Endpoints;
+import io.biplane.gateway.live.HeadlessLesson;
 import io.biplane.gateway.live.LiveSession;
 import io.biplane.gateway.live.Ports;
 import io.biplane.gateway.live.Replay;
@@ -17,6 +19,7 @@ import io.biplane.runner.live.DemoRequest;
 import io.biplane.runner.live.LiveEngine;
 import io.biplane.runner.live.ReplayView;
 import io.biplane.runner.live.Terminal;
+import io.biplane.scenario.lesson.LessonFile;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.observe.TraceReading;
 
@@ -48,6 +51,30 @@ public final class DemoEngine implements LiveEngine {
 
     @Override
     public boolean demo(DemoRequest request, Terminal terminal) {
+        return demo(
+                request,
+                DemoScenario.of(request.cluster(), request.access().password().isPresent()),
+                terminal);
+    }
+
+    @Override
+    public void lesson(LessonFile lesson, DemoRequest request, Terminal terminal) {
+        demo(request, DemoScenario.of(lesson), terminal);
+    }
+
+    @Override
+    public boolean playLesson(LessonFile lesson, DemoRequest request, Terminal terminal) {
+        try (HeadlessLesson player = new HeadlessLesson(plan(request, DemoScenario.of(lesson)))) {
+            return player.play(
+                    page -> {
+                        terminal.out().print(Visible.lines(page) + "\n");
+                        terminal.out().flush();
+                    },
+                    terminal.interrupted());
+        }
+    }
+
+    private static boolean demo(DemoRequest request, DemoScenario scenario, Terminal terminal) {
         request.recording()
                 .ifPresent(file -> check("--record", file, RecordedSession.mayReplace(file)));
         request.access()
@@ -57,19 +84,7 @@ public final class DemoEngine implements LiveEngine {
                         "--listening-url-file",
                         file,
                         mayTakeUrl(file) && !request.recording().equals(Optional.of(file))));
-        DemoScenario scenario =
-                DemoScenario.of(request.cluster(), request.access().password().isPresent());
-        SessionPlan plan = new SessionPlan(
-                request.build(),
-                recordableFlags(request),
-                scenario.text(),
-                request.cluster().seed(),
-                scenario.home(),
-                Accounts.of(request.access().password(), scenario),
-                request.access()
-                        .files()
-                        .externalIo()
-                        .map(io -> folder("--external-io-dir", io).toString()));
+        SessionPlan plan = plan(request, scenario);
         try (OwnFolder own = new OwnFolder()) {
             Path recording = request.recording().orElse(own.path().resolve("session"));
             Optional<Path> certificate = request.access()
@@ -91,6 +106,20 @@ public final class DemoEngine implements LiveEngine {
         } catch (IOException failure) {
             throw new CannotServe(failure.getMessage());
         }
+    }
+
+    private static SessionPlan plan(DemoRequest request, DemoScenario scenario) {
+        return new SessionPlan(
+                request.build(),
+                recordableFlags(request),
+                scenario.text(),
+                request.cluster().seed(),
+                scenario.home(),
+                Accounts.of(request.access().password(), scenario),
+                request.access()
+                        .files()
+                        .externalIo()
+                        .map(io -> folder("--external-io-dir", io).toString()));
     }
 
     /** Creates the folder if it is missing. It may be read-only, which is enough to restore. */

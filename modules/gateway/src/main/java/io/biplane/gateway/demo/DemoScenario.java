@@ -9,6 +9,8 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.types.Names;
+import io.biplane.scenario.lesson.Lesson;
+import io.biplane.scenario.lesson.LessonFile;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
 
@@ -26,7 +28,7 @@ import java.util.regex.Pattern;
  * @param text in full, for the seed
  * @param clusters one, or a primary and its standby
  */
-record DemoScenario(String text, List<ClusterSpec> clusters) {
+record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> lesson) {
     private static final Pattern LOCALITY =
             Pattern.compile("(?:region|cloud)=([a-z0-9-]+)(?:,(?:az|zone)=([a-z0-9-]+))?");
 
@@ -53,7 +55,8 @@ record DemoScenario(String text, List<ClusterSpec> clusters) {
                 throw new CannotServe("the scenario has " + scenario.clusters().size()
                         + " clusters; a demo serves one or two");
             }
-            return new DemoScenario(file.expanded(cluster.seed()), scenario.clusters());
+            return new DemoScenario(
+                    file.expanded(cluster.seed()), scenario.clusters(), Optional.empty());
         } catch (InvalidScenario invalid) {
             throw new CannotServe(invalid.getMessage());
         } catch (IOException unreadable) {
@@ -63,6 +66,11 @@ record DemoScenario(String text, List<ClusterSpec> clusters) {
                             ? ": there is no such file"
                             : ": " + unreadable.getMessage()));
         }
+    }
+
+    static DemoScenario of(LessonFile file) {
+        return new DemoScenario(
+                file.expanded(), file.scenario().clusters(), Optional.of(file.lesson()));
     }
 
     /** The default virtual cluster of the first cluster. */

@@ -5,6 +5,7 @@ import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.folder.RealFolder;
 import io.biplane.gateway.http.Pace;
 import io.biplane.gateway.http.WebConsole;
+import io.biplane.gateway.lesson.LessonCommand;
 import io.biplane.gateway.recording.Mark;
 import io.biplane.gateway.recording.PasswordMatch;
 import io.biplane.gateway.recording.RecordedSession;
@@ -132,6 +133,8 @@ public final class LiveSession implements AutoCloseable {
         this.uris = new SourceUris(firstPorts, this::isPassword);
         LiveWorld first = boot();
         this.current = first;
+        web.ifPresent(console ->
+                console.share("lesson", () -> current.world().lesson().map(LessonCommand::page)));
         this.recorder = new Recorder(recording, plan, listener::trouble);
         recorder.firstPorts(firstPorts);
         this.sockets =

@@ -3,6 +3,7 @@ package io.biplane.gateway.live;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.Tempo;
 import io.biplane.gateway.folder.FolderBoundary;
+import io.biplane.gateway.lesson.LessonCommand;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.network.LinkSpec;
@@ -13,6 +14,7 @@ import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
+import io.biplane.scenario.lesson.LessonFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.sqlserver.control.EventLog;
 import io.biplane.testbed.border.Border;
@@ -38,6 +40,7 @@ final class SessionWorld implements AutoCloseable {
     private final Optional<FolderBoundary> folder;
     private final Console console;
     private final SessionWatch watch;
+    private final Optional<LessonCommand> lesson;
     private final News news = new News();
 
     /**
@@ -51,7 +54,8 @@ final class SessionWorld implements AutoCloseable {
             SessionPlan plan,
             SourceUris uris,
             BiFunction<SessionWatch, Map<SimCluster, String>, Tempo> tempo) {
-        Scenario scenario = scenario(plan);
+        Optional<LessonFile> lessonFile = lessonFile(plan);
+        Scenario scenario = lessonFile.map(LessonFile::scenario).orElseGet(() -> scenario(plan));
         this.run = new LiveRun(scenario, news);
         this.watch = new SessionWatch(run);
         SimClusters clusters = run.clusters();
@@ -88,6 +92,17 @@ final class SessionWorld implements AutoCloseable {
         if (!scenario.loads().isEmpty()) {
             watch.probes().start();
         }
+        this.lesson = lessonFile.map(file -> new LessonCommand(file.lesson(), watch, console));
+        lesson.ifPresent(console::add);
+    }
+
+    private static Optional<LessonFile> lessonFile(SessionPlan plan) {
+        try {
+            return LessonFile.parse(
+                    "session", plan.scenario(), Overrides.NONE.withSeed(plan.seed()));
+        } catch (InvalidScenario invalid) {
+            throw new IllegalArgumentException(invalid.getMessage(), invalid);
+        }
     }
 
     private static Scenario scenario(SessionPlan plan) {
@@ -122,6 +137,10 @@ final class SessionWorld implements AutoCloseable {
 
     Optional<FolderBoundary> folder() {
         return folder;
+    }
+
+    Optional<LessonCommand> lesson() {
+        return lesson;
     }
 
     Console console() {

@@ -5,6 +5,7 @@ import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.OperationTotal;
 
@@ -53,6 +54,21 @@ public final class LoadMeasures {
                     Measure.Good.SMALL));
         }
         return measures;
+    }
+
+    /**
+     * A metric of a load that is still running. An operation that has no answer yet is no error,
+     * and counts for durations with the time that it has waited.
+     */
+    public static OptionalDouble soFar(Metric.OfLoad metric, Loads loads, Samples.Window window) {
+        Samples samples = metric.unit() == Metric.Unit.DURATION
+                ? loads.samplesWithWaiting(metric.load()).withWaitsFrom(window.fromNanos())
+                : loads.load(metric.load()).samples().withErrorsFrom(window.fromNanos());
+        return value(
+                metric.metric(),
+                samples.total(metric.operation().orElse(""), window),
+                samples,
+                window);
     }
 
     private static void addAll(

@@ -34,7 +34,7 @@ public record StreamMeasures(List<StreamCourse> courses) {
     }
 
     /** Empty if there was nothing to measure in the window. */
-    OptionalDouble value(Metric.OfStream metric, Samples.Window window) {
+    public OptionalDouble value(Metric.OfStream metric, Samples.Window window) {
         List<StreamCourse.Completion> complete = failovers(metric, window)
                 .flatMap(failover -> failover.completion().stream())
                 .toList();

@@ -62,6 +62,21 @@ public record DemoRequest(
         public Cluster {
             localities = List.copyOf(localities);
         }
+
+        /** For a lesson, which has its own scenario. */
+        public static Cluster ofSeed(long seed) {
+            return new Cluster(
+                    Optional.empty(),
+                    1,
+                    Layout.DEMOAPP,
+                    List.of(),
+                    false,
+                    false,
+                    seed,
+                    Optional.empty(),
+                    Optional.empty(),
+                    new Restrictions(false, false));
+        }
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.biplane.runner.live;
 
+import io.biplane.scenario.lesson.LessonFile;
+
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -16,6 +18,21 @@ public interface LiveEngine {
      * @throws CannotServe when what was asked for cannot be had
      */
     boolean demo(DemoRequest request, Terminal terminal);
+
+    /**
+     * Serves the clusters of a lesson, and the lesson in their console, until the user quits.
+     *
+     * @param request of its cluster, only the seed counts
+     * @throws CannotServe when what was asked for cannot be had
+     */
+    void lesson(LessonFile lesson, DemoRequest request, Terminal terminal);
+
+    /**
+     * Plays the same lesson at full speed and prints its pages. No port is opened.
+     *
+     * @return whether all steps went as the lesson expects
+     */
+    boolean playLesson(LessonFile lesson, DemoRequest request, Terminal terminal);
 
     /** Whether a file is the recording of a session. */
     boolean isRecording(Path file);

@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 
 /** A scenario file without mistakes, from which scenarios are made for any seed. */
 public final class ScenarioFile {
+    /** The key that makes a file a lesson. What stands under it is no part of the scenario. */
+    public static final String LESSON = "lesson";
+
     /**
      * Seed of a file and a command that name none. A fixed one, so that a first try can be told to
      * others.
@@ -125,7 +128,7 @@ public final class ScenarioFile {
             throw new InvalidScenario(syntax);
         }
         ReadContext context = new ReadContext(0);
-        Tree tree = FlagValues.set(read.get(), overrides, context);
+        Tree tree = FlagValues.set(Overlay.without(read.get(), LESSON), overrides, context);
         long seed = overrides.seed().orElse(seed(tree));
         List<Variants.Of> variants = Variants.of(tree, context);
         ScenarioFile scenarioFile =

@@ -6,11 +6,14 @@ import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeReader;
+import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
+import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 
@@ -30,8 +33,16 @@ import java.util.stream.Stream;
  */
 public final class StepReader {
     /** Keys that say what happens in a scenario, not what it happens to. */
-    private static final List<String> STORY =
-            List.of("timeline", "expect", "compare", "faults", "omit", "from", "horizon", "strict");
+    private static final List<String> STORY = List.of(
+            "timeline",
+            "expect",
+            "compare",
+            "faults",
+            "omit",
+            "from",
+            "horizon",
+            "strict",
+            ScenarioFile.LESSON);
 
     /** The longest there is: whoever types may go on behind the scenario's own. */
     private static final String HORIZON =
@@ -193,6 +204,18 @@ public final class StepReader {
             targets.put(typed, parse(List.of(), step).verb().sides().get(0));
         }
         return targets.get(typed);
+    }
+
+    /**
+     * A state as {@code when} names it: {@code drained(n3)}.
+     *
+     * @throws InvalidScenario with what is wrong with it
+     */
+    public Condition condition(String typed) throws InvalidScenario {
+        String when =
+                TreeWriter.flow(new Tree.Scalar(typed, false, run.heading().position()));
+        String step = "  - { when: " + when + ", id: state, mark: state }\n";
+        return ((StepTrigger.When) parse(List.of(), step).trigger()).condition();
     }
 
     private TimelineStep parse(List<String> before, String step) throws InvalidScenario {

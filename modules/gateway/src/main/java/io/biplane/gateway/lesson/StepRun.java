@@ -1,0 +1,224 @@
+package io.biplane.gateway.lesson;
+
+import io.biplane.gateway.console.Console;
+import io.biplane.gateway.lesson.LessonPage.ActState;
+import io.biplane.gateway.lesson.LessonPage.Progress;
+import io.biplane.gateway.watch.SessionWatch;
+import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.lesson.Act;
+import io.biplane.scenario.timeline.Amounts;
+import io.biplane.scenario.timeline.Condition;
+import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.result.FaultWindow;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Carries out the acts of one step, one after another in virtual time. */
+final class StepRun {
+    private static final long POLL_NANOS = 50_000_000L;
+
+    private final SessionWatch watch;
+    private final Console console;
+    private final List<Act> acts;
+    private final List<ActState> states = new ArrayList<>();
+    private final Runnable onProgress;
+
+    /** The state changes in the measurement, by kind. */
+    private final Map<String, Long> counts = new TreeMap<>();
+
+    private final Map<String, OptionalDouble> measured = new TreeMap<>();
+
+    private long beganAtNanos = -1;
+    /** The start of the measurement. */
+    private long fromNanos = -1;
+
+    private long untilNanos = -1;
+    private Optional<String> stop = Optional.empty();
+
+    /** @param onProgress called when an act begins or is answered, and when the step is over */
+    StepRun(SessionWatch watch, Console console, List<Act> acts, Runnable onProgress) {
+        this.watch = watch;
+        this.console = console;
+        this.acts = acts;
+        this.onProgress = onProgress;
+        acts.forEach(act -> states.add(new ActState(act.describe(), Progress.WAITING, "")));
+    }
+
+    void begin() {
+        beganAtNanos = watch.nowNanos();
+        startMeasuring();
+        perform(0);
+    }
+
+    private void startMeasuring() {
+        fromNanos = watch.nowNanos();
+        counts.clear();
+    }
+
+    boolean isOver() {
+        return untilNanos >= 0;
+    }
+
+    /**
+     * A metric of a step that is over. A later step gets the same value, although operations that
+     * were still waiting have ended by then.
+     */
+    OptionalDouble measure(Metric metric) {
+        return measured.computeIfAbsent(metric.text(), any -> measureNow(metric));
+    }
+
+    private OptionalDouble measureNow(Metric metric) {
+        Samples.Window window = new Samples.Window(fromNanos, untilNanos);
+        if (metric instanceof Metric.OfLoad ofLoad) {
+            return watch.run().measure(ofLoad, window);
+        }
+        if (metric instanceof Metric.OfStream ofStream) {
+            return watch.run().measure(ofStream, window);
+        }
+        return OptionalDouble.of(
+                metric instanceof Metric.OfEvents events
+                        ? count(events.stateChange())
+                        : untilNanos - fromNanos);
+    }
+
+    /** Why it ended early. */
+    Optional<String> stop() {
+        return stop;
+    }
+
+    List<ActState> states() {
+        return List.copyOf(states);
+    }
+
+    /** The state of the line with that id, which may change after the step is over. */
+    Optional<ActState> line(String id) {
+        return IntStream.range(0, acts.size())
+                .filter(i ->
+                        acts.get(i) instanceof Act.Type type && type.id().equals(Optional.of(id)))
+                .mapToObj(states::get)
+                .findFirst();
+    }
+
+    void onStateChange(String kind) {
+        if (fromNanos >= 0 && !isOver()) {
+            counts.merge(kind, 1L, Long::sum);
+        }
+    }
+
+    private long count(String kind) {
+        return counts.getOrDefault(kind, 0L);
+    }
+
+    private Simulation simulation() {
+        return watch.run().simulation();
+    }
+
+    private void perform(int index) {
+        if (index == acts.size()) {
+            end();
+            return;
+        }
+        set(index, Progress.RUNNING, "");
+        Act act = acts.get(index);
+        if (act instanceof Act.Type type) {
+            type(index, type);
+        } else if (act instanceof Act.Wait wait) {
+            if (wait.startsMeasuring()) {
+                startMeasuring();
+            }
+            simulation().after(wait.nanos(), () -> complete(index, Progress.DONE, ""));
+        } else if (act instanceof Act.Until until) {
+            long limitNanos = watch.nowNanos() + until.withinNanos();
+            simulation().after(POLL_NANOS, () -> poll(index, until, limitNanos));
+        }
+    }
+
+    private void type(int index, Act.Type type) {
+        String silence = "no answer within " + Amounts.duration(type.withinNanos());
+        Simulation.ControlEvent limit = simulation()
+                .after(
+                        type.withinNanos(),
+                        () -> answered(index, type, Progress.UNANSWERED, silence));
+        console.perform(type.promptLine(), (text, isError) -> {
+            limit.cancel();
+            // The answer of a fault is its id, which means nothing to a student.
+            String output = isError || !type.line().startsWith("\\fault") ? text : "";
+            Progress progress = isError ? Progress.FAILED : Progress.DONE;
+            if (states.get(index).progress() == Progress.RUNNING) {
+                answered(index, type, progress, output);
+            } else {
+                set(index, progress, output);
+            }
+        });
+    }
+
+    private void answered(int index, Act.Type type, Progress progress, String output) {
+        if (progress == Progress.DONE || type.id().isPresent()) {
+            complete(index, progress, output);
+        } else {
+            abort(
+                    index,
+                    output,
+                    "The step stopped because `" + type.describe() + "` did not succeed: "
+                            + output);
+        }
+    }
+
+    private void poll(int index, Act.Until until, long limitNanos) {
+        if (until.condition().map(this::holds).orElseGet(this::areFaultsOver)) {
+            complete(index, Progress.DONE, "");
+        } else if (watch.nowNanos() >= limitNanos) {
+            abort(
+                    index,
+                    "",
+                    "The step stopped because the state `" + until.state()
+                            + "` was not reached within " + Amounts.duration(until.withinNanos())
+                            + " of virtual time.");
+        } else {
+            simulation().after(POLL_NANOS, () -> poll(index, until, limitNanos));
+        }
+    }
+
+    private boolean holds(Condition condition) {
+        return condition instanceof Condition.Event event
+                ? count(event.kind()) > 0
+                : watch.run().holds(condition);
+    }
+
+    private boolean areFaultsOver() {
+        List<FaultWindow> started = watch.faults().windows().stream()
+                .filter(window -> window.fromNanos() >= beganAtNanos)
+                .toList();
+        return !started.isEmpty()
+                && started.stream().allMatch(window -> window.untilNanos().isPresent());
+    }
+
+    /** An answer comes from inside a node, so the next act gets an event of its own. */
+    private void complete(int index, Progress progress, String output) {
+        set(index, progress, output);
+        simulation().after(0, () -> perform(index + 1));
+    }
+
+    private void abort(int index, String output, String reason) {
+        stop = Optional.of(reason);
+        set(index, Progress.FAILED, output);
+        simulation().after(0, this::end);
+    }
+
+    private void end() {
+        untilNanos = watch.nowNanos();
+        onProgress.run();
+    }
+
+    private void set(int index, Progress progress, String output) {
+        states.set(index, new ActState(acts.get(index).describe(), progress, output));
+        onProgress.run();
+    }
+}

@@ -1,0 +1,191 @@
+package io.biplane.scenario.lesson;
+
+import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.language.schema.Fields;
+import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.language.schema.Suggestion;
+import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.types.BoundText;
+import io.biplane.scenario.language.types.Measures;
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.StreamSpec;
+import io.biplane.scenario.source.Problem;
+import io.biplane.scenario.source.SourcePosition;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Makes a lesson of keys that were read without problems, and reports what they cannot mean. */
+final class LessonBinder {
+    private static final Pattern CALL = Pattern.compile("(outcome|result|node)\\((.*)\\)");
+
+    private static final List<String> OUTCOMES =
+            List.of(Value.Outcome.SUCCEEDED, Value.Outcome.FAILED, Value.Outcome.NO_ANSWER);
+
+    private final Scenario scenario;
+    private final ReadContext context;
+    private final ActBinder acts;
+    private final List<Lesson.Step> steps = new ArrayList<>();
+    /** The index of each step so far that has an id. */
+    private final Map<String, Integer> indexes = new LinkedHashMap<>();
+
+    LessonBinder(Scenario scenario, String expanded, ReadContext context) {
+        this.scenario = scenario;
+        this.context = context;
+        this.acts = new ActBinder(scenario, expanded, context);
+    }
+
+    Lesson bind(Fields lesson) {
+        lesson.value(LessonKeys.STEPS).forEach(step -> steps.add(step(step)));
+        return new Lesson(
+                scenario.heading().title(),
+                steps,
+                lesson.value(LessonKeys.EXERCISE).strip());
+    }
+
+    private Lesson.Step step(Fields step) {
+        require(step, LessonKeys.PREDICT, LessonKeys.REVEAL);
+        for (SchemaKey<?> key : List.of(LessonKeys.REVEAL, LessonKeys.CONCLUDE, LessonKeys.ID)) {
+            require(step, key, LessonKeys.ACTS);
+        }
+        step.optional(LessonKeys.ID)
+                .filter(id -> indexes.putIfAbsent(id, steps.size()) != null)
+                .ifPresent(id -> report(
+                        step.position(LessonKeys.ID),
+                        "two steps have the id '" + id + "'",
+                        "rename one"));
+        List<Act> bound = step.optional(LessonKeys.ACTS).orElse(List.of()).stream()
+                .map(acts::bind)
+                .toList();
+        List<Lesson.Reveal> reveals = step.optional(LessonKeys.REVEAL).orElse(List.of()).stream()
+                .map(this::reveal)
+                .toList();
+        return new Lesson.Step(
+                step.value(LessonKeys.TITLE),
+                step.value(LessonKeys.EXPLAIN).strip(),
+                step.optional(LessonKeys.PREDICT)
+                        .filter(any -> !reveals.isEmpty())
+                        .map(predict -> question(predict, reveals.get(0).value())),
+                step.value(LessonKeys.SPEED),
+                bound,
+                reveals,
+                step.optional(LessonKeys.CONCLUDE).orElse("").strip());
+    }
+
+    private void require(Fields step, SchemaKey<?> key, SchemaKey<?> needed) {
+        if (step.has(key) && !step.has(needed)) {
+            report(
+                    step.position(key),
+                    "a step with '" + key.name() + "' needs '" + needed.name() + "'",
+                    "add '" + needed.name() + "', or leave '" + key.name() + "' out");
+        }
+    }
+
+    private Lesson.Question question(Fields predict, Value value) {
+        return new Lesson.Question(
+                predict.value(LessonKeys.QUESTION).strip(),
+                predict.value(LessonKeys.CHOICES).stream()
+                        .map(choice ->
+                                new Lesson.Choice(choice.key(), expected(choice.value(), value)))
+                        .toList());
+    }
+
+    private Lesson.Reveal reveal(Fields reveal) {
+        int failures = context.failures();
+        Value value = value(reveal.value(LessonKeys.VALUE), reveal.position(LessonKeys.VALUE));
+        Optional<String> of = reveal.optional(LessonKeys.OF);
+        if (of.isPresent()
+                && context.failures() == failures
+                && !(value instanceof Value.OfMetric)) {
+            report(reveal.position(LessonKeys.OF), "'of' is for metrics", "leave it out");
+        }
+        of.ifPresent(id -> checkName(
+                "step", id, List.copyOf(indexes.keySet()), reveal.position(LessonKeys.OF)));
+        return new Lesson.Reveal(
+                reveal.value(LessonKeys.LABEL),
+                value,
+                of.map(indexes::get).orElse(steps.size()),
+                reveal.optional(LessonKeys.EXPECT).map(written -> expected(written, value)));
+    }
+
+    private Value value(String text, SourcePosition position) {
+        Matcher call = CALL.matcher(text);
+        if (!call.matches()) {
+            // After a problem, a value that any expectation fits.
+            return Measures.METRIC
+                    .read(new Tree.Scalar(text, true, position), context)
+                    .map(metric -> metric(metric, position))
+                    .orElse(new Value.Result(text));
+        }
+        String argument = call.group(2);
+        if (call.group(1).equals("node")) {
+            return new Value.Nodes(acts.targets(argument, position));
+        }
+        checkName("line", argument, acts.ids(), position);
+        return call.group(1).equals("outcome")
+                ? new Value.Outcome(argument)
+                : new Value.Result(argument);
+    }
+
+    private Value metric(Metric metric, SourcePosition position) {
+        if (metric instanceof Metric.OfLoad ofLoad) {
+            List<String> loads = scenario.loads().stream().map(LoadSpec::name).toList();
+            checkName("load", ofLoad.load(), loads, position);
+        } else if (metric instanceof Metric.OfStream ofStream) {
+            List<String> streams =
+                    scenario.streams().stream().map(StreamSpec::name).toList();
+            checkName("stream", ofStream.stream(), streams, position);
+        }
+        return new Value.OfMetric(metric);
+    }
+
+    private Expected expected(LessonKeys.Written written, Value value) {
+        if (value instanceof Value.OfMetric measured) {
+            return new Expected.Within(bound(written, measured.metric()));
+        }
+        if (value instanceof Value.Outcome) {
+            checkName("outcome", written.text(), OUTCOMES, written.position());
+        }
+        return new Expected.Words(written.text());
+    }
+
+    private BoundText bound(LessonKeys.Written written, Metric metric) {
+        Optional<BoundText> bound = Measures.BOUND.read(
+                new Tree.Scalar(written.text(), true, written.position()), context);
+        if (bound.filter(one -> !one.unit().equals(Optional.of(metric.unit()))).isPresent()) {
+            String example = switch (metric.unit()) {
+                case DURATION -> "< 400ms";
+                case COUNT -> "at least 1";
+                case RATE -> "at least 90/s";
+                case PERCENT -> "at least 99%";
+            };
+            report(
+                    written.position(),
+                    "'" + written.text() + "' is no bound for " + metric.text(),
+                    "write it like " + example);
+        }
+        return bound.orElseGet(Measures.BOUND::sample);
+    }
+
+    private void checkName(String what, String name, List<String> known, SourcePosition position) {
+        if (!known.contains(name)) {
+            report(
+                    position,
+                    "unknown " + what + " '" + name + "'" + Suggestion.hint(name, known),
+                    known.isEmpty()
+                            ? "define a " + what + " with that name first"
+                            : "known: " + String.join(", ", known));
+        }
+    }
+
+    private void report(SourcePosition position, String message, String remedy) {
+        context.report(position, Problem.Kind.MEANING, message, remedy);
+    }
+}

@@ -1,0 +1,111 @@
+scenario: A drain, with and without virtualization
+
+clusters:
+  virtual:
+    nodes: 4
+    version: "24.1"
+    storage: heap
+    virtual_clusters: { shop: { ranges: 20 } }
+  plain:
+    nodes: 4
+    version: "24.1"
+    storage: heap
+    virtualized: false
+    virtual_clusters: { shop: { ranges: 20 } }
+
+load:
+  virtual: { cluster: virtual, virtual_cluster: shop, workload: kv, clients: 12, rate: 120/s, read_percent: 65, span_percent: 25, keys: 200, statements: 300 }
+  plain: { cluster: plain, virtual_cluster: shop, workload: kv, clients: 12, rate: 120/s, read_percent: 65, span_percent: 25, keys: 200, statements: 300 }
+
+horizon: 15m
+
+lesson:
+  steps:
+    - title: Leaving politely
+      explain: >
+        A node that is killed makes clients wait for seconds. For planned work there is a better way, the drain. The node stops taking clients, lets
+        running statements finish, and hands its duties to other nodes.
+
+        Here are two clusters on release 24.1, with the same machines and the same load. In `virtual`, the shop is a virtual cluster. In `plain`,
+        there is no virtualization. That makes `plain` our control experiment.
+
+        A quarter of the queries are scans that count a whole table. The node that receives a scan splits it, and sends a part to each node that
+        serves some of the rows. These parts are called flows.
+
+    - title: Before the drain
+      id: before
+      explain: >
+        First we compare the two clusters at rest.
+
+        The p99 latency is the time within which 99 of 100 queries finish. It shows trouble that an average hides.
+      predict:
+        question: A scan's p99 in plain is a few milliseconds. What is it in virtual?
+        choices:
+          About the same: < 8ms
+          Several times as much: at least 8ms
+      act:
+        - measure: 3s
+      reveal:
+        - { label: Scan p99 in virtual, value: virtual.span.p99, expect: < 8ms }
+        - { label: Scan p99 in plain, value: plain.span.p99, expect: < 8ms }
+      conclude: >
+        At rest, virtualization costs next to nothing.
+
+    - title: Drain a node of the plain cluster
+      id: plain
+      explain: >
+        We drain n3 of `plain` under load. A quarter of the clients are connected to it, and it serves about a quarter of the rows.
+      predict:
+        question: How many operations fail?
+        choices:
+          None: 0
+          A few, on n3: < 20
+          A quarter of them: at least 20
+      act:
+        - '\fault drain plain.n3'
+        - until: drained(plain.n3)
+      reveal:
+        - { label: Errors, value: plain.errors, expect: 0 }
+        - { label: Flows that n3 refused, value: flow_refused, expect: 0 }
+        - { label: Scan p99, value: plain.span.p99 }
+        - { label: The drain took, value: duration }
+      conclude: >
+        Nothing failed. Sessions were closed between statements, and their clients connected elsewhere.
+
+        A draining node refuses flows, but it did not have to. It told the others at once that it was leaving, and they stopped sending it any.
+
+    - title: Drain a node of the virtualized cluster
+      explain: >
+        Now the same drain in `virtual`.
+
+        One thing differs. Nodes tell each other about a drain through the control plane, and the shop's SQL servers do not hear that. They know each
+        other only from a table in the shop's own data. A draining server first starts to refuse flows, then saves its statistics, and then deletes
+        its row.
+      predict:
+        question: What happens to the scans?
+        choices:
+          The same as in plain, no flow is refused: 0
+          Some are sent to n3 and refused: at least 1
+      act:
+        - '\fault drain virtual.n3'
+        - until: drained(virtual.n3)
+      reveal:
+        - { label: Flows that n3 refused, value: flow_refused, expect: at least 1 }
+        - { label: Errors, value: virtual.errors, expect: 0 }
+        - { label: Scan p99 in this drain, value: virtual.span.p99, expect: at least 8ms }
+        - { label: Scan p99 before, value: virtual.span.p99, of: before }
+        - { label: Scan p99 in the plain drain, value: plain.span.p99, of: plain }
+      conclude: >
+        Until the row was gone, the other servers kept sending flows to n3. Each refused scan then started again on a single node. Nothing failed, but
+        those scans were slower: a latency spike.
+
+        The wall between the planes keeps failures apart, and it keeps news apart too. From release 24.3, a server marks its row as soon as it drains.
+
+  exercise: >
+    Test the explanation. If saving the statistics is what keeps the row alive, the spike should shrink without it.
+
+    Type `\fault restart virtual.n3`. In `virtual.shop`, run `SET CLUSTER SETTING sql.stats.flush.enabled = false`. Wait 15 seconds, then
+    `\fault drain virtual.n2`, and compare the p99 chart.
+
+    To see the fix, save this lesson with `biplane lesson drain --source`, change 24.1 to 24.3, and play your copy with `--headless`. Which
+    expectations no longer hold?
