@@ -8,11 +8,14 @@ import io.biplane.recovery.format.Coverage;
 import io.biplane.recovery.format.Fields;
 import io.biplane.recovery.format.Metadata;
 import io.biplane.recovery.progress.SpanSet;
+import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 
 /**
  * The payload of a backup job.
@@ -22,6 +25,7 @@ import java.util.SortedSet;
  * @param previous the folder of the backup that ends at {@code start}; empty likewise
  * @param start zero for a full backup
  * @param introduced the tables that are exported in full, since no previous backup has them
+ * @param primaryIndexes by table, the id of its primary index if that has been replaced
  */
 public record BackupPlan(
         String uri,
@@ -31,13 +35,20 @@ public record BackupPlan(
         Timestamp start,
         Timestamp end,
         boolean hasRevisionHistory,
-        SortedSet<Long> introduced) {
-    private static final int FORMAT = 1;
+        SortedSet<Long> introduced,
+        SortedMap<Long, Long> primaryIndexes) {
+    /** Format 1 has no {@link #primaryIndexes}. */
+    private static final int FORMAT = 2;
 
     /** The versions of a table that the backup holds. */
     BulkKv.Window window(long tableId) {
         Timestamp after = introduced.contains(tableId) ? Timestamp.ZERO : start;
         return new BulkKv.Window(after, end, hasRevisionHistory);
+    }
+
+    /** The index whose entries count as the table's rows. */
+    long primaryIndex(long tableId) {
+        return primaryIndexes.getOrDefault(tableId, KeyEncoding.PRIMARY_INDEX_ID);
     }
 
     /** The oldest time that the job reads. */
@@ -54,17 +65,23 @@ public record BackupPlan(
     }
 
     byte[] encode() {
-        ByteWriter out = new ByteWriter(256).varint(FORMAT).text(uri);
+        ByteWriter out = new ByteWriter(256)
+                .varint(primaryIndexes.isEmpty() ? 1 : FORMAT)
+                .text(uri);
         coverage.write(out);
         out.text(full).text(previous).timestamp(start).timestamp(end).bool(hasRevisionHistory);
         Fields.writeIds(out, introduced);
+        if (!primaryIndexes.isEmpty()) {
+            out.varint(primaryIndexes.size());
+            primaryIndexes.forEach((table, index) -> out.varint(table).varint(index));
+        }
         return out.toBytes();
     }
 
     /** The plan of a backup job. */
     public static BackupPlan of(JobRecord job) {
         ByteReader in = new ByteReader(job.spec().payload());
-        in.version(FORMAT);
+        int format = in.version(FORMAT);
         return new BackupPlan(
                 in.text(),
                 Coverage.read(in),
@@ -73,6 +90,15 @@ public record BackupPlan(
                 in.timestamp(),
                 in.timestamp(),
                 in.bool(),
-                Fields.readIds(in));
+                Fields.readIds(in),
+                format == 1 ? new TreeMap<>() : readPrimaryIndexes(in));
+    }
+
+    private static SortedMap<Long, Long> readPrimaryIndexes(ByteReader in) {
+        TreeMap<Long, Long> indexes = new TreeMap<>();
+        for (int left = in.count(2); left > 0; left--) {
+            indexes.put(in.varint(), in.varint());
+        }
+        return indexes;
     }
 }

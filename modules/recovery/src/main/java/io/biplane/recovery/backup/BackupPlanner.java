@@ -24,6 +24,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.parse.Unparser;
+import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.control.ControlContext;
@@ -37,6 +38,7 @@ import io.biplane.sqlserver.record.TenantRecord;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Turns a BACKUP statement into a job. It changes nothing until the job is created. */
@@ -209,6 +211,11 @@ public final class BackupPlanner {
                     TreeSet<Long> introduced = new TreeSet<>(coverage.tables());
                     chain.ifPresent(found -> introduced.removeAll(
                             found.last().manifest().coverage().tables()));
+                    TreeMap<Long, Long> primaryIndexes = new TreeMap<>();
+                    Metadata.catalog(Versions.liveAt(descriptors, end)).tables().stream()
+                            .filter(table -> table.primaryIndexId() != KeyEncoding.PRIMARY_INDEX_ID)
+                            .forEach(table ->
+                                    primaryIndexes.put(table.id(), table.primaryIndexId()));
                     BackupPlan plan = new BackupPlan(
                             collection.resolvedUri(),
                             coverage,
@@ -217,7 +224,8 @@ public final class BackupPlanner {
                             start,
                             end,
                             statement.hasRevisionHistory(),
-                            introduced);
+                            introduced,
+                            primaryIndexes);
                     return new Planned(
                             plan,
                             Unparser.unparse(statement.into(

@@ -129,7 +129,8 @@ final class BackupRun {
             return Promise.ready(Optional.empty());
         }
         byte[] content = DataFile.encode(versions);
-        Counts counts = Counts.of(versions, plan.coverage().span(tableId).start());
+        Counts counts = Counts.of(
+                versions, plan.coverage().span(tableId).start(), plan.primaryIndex(tableId));
         DataFile file = new DataFile(DataFile.digest(content), tableId, span, counts);
         return job.work(counts.cpuNanos())
                 .flatMap(worked -> collection

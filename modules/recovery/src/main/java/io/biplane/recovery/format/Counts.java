@@ -5,7 +5,6 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.keys.OrderedNumbers;
-import io.biplane.sql.types.KeyEncoding;
 
 import java.util.List;
 
@@ -26,8 +25,8 @@ public record Counts(long rows, long indexEntries, long bytes) {
     private static final long BYTE_NANOS = 2;
 
     /** Counts versions of the table whose keys begin with {@code tablePrefix}. */
-    public static Counts of(List<KeyVersion> versions, Key tablePrefix) {
-        Key primary = OrderedNumbers.append(tablePrefix, KeyEncoding.PRIMARY_INDEX_ID);
+    public static Counts of(List<KeyVersion> versions, Key tablePrefix, long primaryIndexId) {
+        Key primary = OrderedNumbers.append(tablePrefix, primaryIndexId);
         long rows = 0;
         long bytes = 0;
         for (KeyVersion version : versions) {

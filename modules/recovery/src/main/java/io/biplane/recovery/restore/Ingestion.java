@@ -3,6 +3,7 @@ package io.biplane.recovery.restore;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KeyVersion;
+import io.biplane.kv.keys.OrderedNumbers;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Chain;
@@ -13,6 +14,9 @@ import io.biplane.recovery.format.Versions;
 import io.biplane.recovery.progress.Checkpoints;
 import io.biplane.recovery.progress.SpanSet;
 import io.biplane.recovery.progress.Workers;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.job.JobContext;
 
@@ -22,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One attempt at writing a restore's data. Tables are cut at the start of every file of every
@@ -34,9 +39,11 @@ final class Ingestion {
     private final BackupCollection collection;
     private final Chain chain;
     private final RestoreState state;
+    private final CatalogSnapshot catalog;
 
     /** @param from the table's prefix in the backup, which {@code to} replaces */
-    private record Piece(Span span, Key from, Key to, List<SharedFile> files) {}
+    private record Piece(
+            TableDescriptor table, Span span, Key from, Key to, List<SharedFile> files) {}
 
     /** A file that is read once, and kept until the last piece that needs it has taken its part. */
     private final class SharedFile {
@@ -60,12 +67,15 @@ final class Ingestion {
         }
     }
 
+    /** @param catalog of the source at the restore's time */
     Ingestion(
             JobContext job,
             RestorePlan plan,
             BackupCollection collection,
             Chain chain,
-            RestoreState state) {
+            RestoreState state,
+            CatalogSnapshot catalog) {
+        this.catalog = catalog;
         this.job = job;
         this.plan = plan;
         this.collection = collection;
@@ -110,7 +120,14 @@ final class Ingestion {
         TreeMap<Key, Piece> byStart = new TreeMap<>();
         for (Span missing : state.missing(span)) {
             for (Span part : SpanSet.cut(missing, borders)) {
-                byStart.put(part.start(), new Piece(part, span.start(), target, new ArrayList<>()));
+                byStart.put(
+                        part.start(),
+                        new Piece(
+                                catalog.table(table).orElseThrow(),
+                                part,
+                                span.start(),
+                                target,
+                                new ArrayList<>()));
             }
         }
         for (SharedFile shared : files) {
@@ -130,12 +147,20 @@ final class Ingestion {
         return Workers.forEach(piece.files(), file -> file.take(piece.span()).then(parts::add))
                 .flatMap(read -> {
                     List<KeyVersion> rows = Versions.liveAt(Versions.merge(parts), plan.time());
+                    // No job would clear the entries of a dropped or truncated index.
+                    List<Key> indexes = Stream.concat(
+                                    Stream.of(piece.table().primaryIndexId()),
+                                    piece.table().indexes().stream().map(IndexDescriptor::id))
+                            .map(id -> OrderedNumbers.append(piece.from(), id))
+                            .toList();
+                    rows.removeIf(row -> indexes.stream().noneMatch(row.key()::startsWith));
                     rows.replaceAll(
                             row -> new KeyVersion(rekey(row.key(), piece), row.at(), row.value()));
                     return job.control()
                             .bulk()
                             .ingest(rows)
-                            .map(done -> Counts.of(rows, piece.to()));
+                            .map(done ->
+                                    Counts.of(rows, piece.to(), piece.table().primaryIndexId()));
                 });
     }
 

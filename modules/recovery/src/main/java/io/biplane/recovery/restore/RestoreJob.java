@@ -6,6 +6,7 @@ import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Chain;
 import io.biplane.recovery.collection.Layer;
 import io.biplane.recovery.format.Counts;
+import io.biplane.recovery.format.Metadata;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.ddl.CatalogImport;
 import io.biplane.sql.error.SqlError;
@@ -51,15 +52,17 @@ public final class RestoreJob implements JobType {
     private static Promise<JobEnd> run(
             JobContext job, RestorePlan plan, BackupCollection collection, Chain chain) {
         Layer last = chain.last();
+        Metadata metadata = collection.metadata(last, plan.time());
         Publisher publisher = new Publisher(
                 plan,
-                collection.metadata(last, plan.time()),
+                metadata,
                 last.manifest().coverage().tenant(),
                 job.record().user());
         return RestoreState.of(job.record())
                 .map(Promise::ready)
                 .orElseGet(() -> prepare(job, plan))
-                .flatMap(state -> new Ingestion(job, plan, collection, chain, state)
+                .flatMap(state -> new Ingestion(
+                                job, plan, collection, chain, state, metadata.catalog())
                         .run()
                         .flatMap(ingested -> finish(job.control(), plan, publisher, state)));
     }

@@ -18,9 +18,8 @@
  * loads the catalog anew and plans again. Reads are not guarded: a schema change is answered only
  * when no server plans by what it has replaced. A statement that overlaps it sees a table as it
  * was, never one it was not, because ids are not reused and dropping a table leaves its rows to
- * garbage collection. An index is made or dropped only while its table has no rows, and in two
- * halves: queries use it only while every server keeps it. One that is left half done can always be
- * dropped.
+ * garbage collection. Columns and indexes come and go in several versions, of which at most two are
+ * in use at a time: see {@link io.biplane.sql.catalog.PendingChange}.
  *
  * <p>A transaction that drops a table and creates another of its name marks the old one as
  * unleasable before it commits, and waits for all leases. From its commit on, no server accepts a

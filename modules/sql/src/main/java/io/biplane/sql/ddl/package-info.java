@@ -5,13 +5,15 @@
  * and tables within a transaction), {@link io.biplane.sql.ddl.CatalogStore} (descriptors as rows)
  * and {@link io.biplane.sql.ddl.CatalogCache} (a tenant server's copy).
  *
- * <p>Leaves out: ALTER TABLE, indexes, the removal of a dropped table's rows (they stay below an id
- * that is never used again, for garbage collection by the cluster), online schema changes in
- * several versions.
+ * <p>{@link io.biplane.sql.ddl.TableChanges} begins a change of an existing table, and
+ * {@link io.biplane.sql.ddl.SchemaChanger} takes it through its versions, in a job or in the
+ * session.
  *
- * <p>Invariants: a schema change is one transaction over catalog keys only; two tables never share
- * an id, or a name within a database; a created table has version 1 and a primary key without
- * NULLs.
+ * <p>Leaves out: the removal of dropped tables and indexes. Their entries stay below an id that is
+ * never used again, until a job of the cluster clears them.
+ *
+ * <p>Invariants: a table has at most one pending change; two tables never share an id, or a name
+ * within a database; a created table has version 1 and a primary key without NULLs.
  *
  * <p>Thread and time: the session's thread; no clock.
  *

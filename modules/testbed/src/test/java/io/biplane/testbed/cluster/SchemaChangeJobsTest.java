@@ -137,6 +137,21 @@ class SchemaChangeJobsTest {
     }
 
     @Test
+    @Tag("slow")
+    void when_aTruncatedTableIsRestored_then_onlyItsNewRowsCount() {
+        run("TRUNCATE t");
+        run("INSERT INTO t VALUES (1, 1), (2, 2)");
+        run("CREATE DATABASE copy");
+
+        assertThat(run("BACKUP TABLE t INTO 's3://backups/t'").get(0))
+                .contains("succeeded, 1.0, 2, ");
+        assertThat(run("RESTORE TABLE t FROM LATEST IN 's3://backups/t' WITH into_db = 'copy'")
+                        .get(0))
+                .contains("succeeded, 1.0, 2, 0, ");
+        assertThat(run("SELECT k FROM copy.t")).containsExactly("[1]", "[2]");
+    }
+
+    @Test
     void when_aTableIsTruncated_then_otherNodesSeeItEmptyAndZonesStay() {
         run("CREATE INDEX by_v ON t (v)");
         run("ALTER INDEX t@by_v CONFIGURE ZONE USING gc.ttlseconds = 77");
