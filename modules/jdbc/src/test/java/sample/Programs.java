@@ -361,6 +361,11 @@ public final class Programs {
         Future<Integer> stopped = single.submit(slow);
         Thread.sleep(1_000);
         single.shutdownNow();
+        ExecutorService waiting = Executors.newCachedThreadPool();
+        waiting.submit(() -> new Mailbox().take());
+        Thread.sleep(1_000);
+        waiting.shutdownNow();
+        takes(0, () -> assertThat(waiting.awaitTermination(1, MINUTES)).isTrue());
         takes(
                 0,
                 () -> assertThatThrownBy(stopped::get)

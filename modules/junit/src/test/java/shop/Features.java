@@ -39,6 +39,15 @@ public class Features {
             pause.heal();
             assertThat(patient.isValid(5)).isTrue();
 
+            var cut = chaos.inject("partition: { between: [[n1, n3], [n2]], clients: with n1 }");
+            try (Connection other = db.node("n1").dataSource().getConnection()) {
+                assertThat(other.isValid(5)).isTrue();
+            }
+            assertThatThrownBy(() ->
+                            DriverManager.getConnection(db.node("n2").url() + "&loginTimeout=1"))
+                    .hasMessageContaining("timed out");
+            cut.heal();
+
             chaos.kill("n2");
             assertThatThrownBy(() -> patient.createStatement().execute("SELECT 1"))
                     .hasRootCauseMessage("Connection reset");

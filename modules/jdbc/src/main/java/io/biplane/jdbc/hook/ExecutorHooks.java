@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -78,7 +79,7 @@ public final class ExecutorHooks {
 
     @Replaces
     public static <V> V get(Future<V> future) throws InterruptedException, ExecutionException {
-        if (future instanceof CompletableFuture) {
+        if (isOfJdk(future)) {
             Waits.until(FUTURE, future::isDone);
         }
         return future.get();
@@ -87,8 +88,7 @@ public final class ExecutorHooks {
     @Replaces
     public static <V> V get(Future<V> future, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
-        if (future instanceof CompletableFuture
-                && !Waits.until(FUTURE, future::isDone, unit.toNanos(timeout))) {
+        if (isOfJdk(future) && !Waits.until(FUTURE, future::isDone, unit.toNanos(timeout))) {
             throw new TimeoutException();
         }
         return future.get(timeout, unit);
@@ -155,6 +155,11 @@ public final class ExecutorHooks {
                 turns.spawn("async", task);
             }
         };
+    }
+
+    /** Other futures are left to their own code. */
+    private static boolean isOfJdk(Future<?> future) {
+        return future instanceof CompletableFuture || future instanceof FutureTask;
     }
 
     /** Runs an action after a timeout unless the future is done first; false outside a run. */

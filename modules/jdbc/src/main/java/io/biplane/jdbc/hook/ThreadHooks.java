@@ -78,16 +78,7 @@ public final class ThreadHooks {
         return other == null ? thread.getState() : other.state();
     }
 
-    @Replaces
-    public static void interrupt(Thread thread) {
-        AppThread other = find(thread);
-        if (other == null) {
-            thread.interrupt();
-        } else {
-            other.interrupt();
-        }
-    }
-
+    /** {@code interrupt} needs no hook, since a wait checks the real flag. */
     @Replaces
     public static boolean isInterrupted(Thread thread) {
         AppThread other = find(thread);

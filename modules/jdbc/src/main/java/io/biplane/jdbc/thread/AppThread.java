@@ -92,19 +92,17 @@ public final class AppThread {
     }
 
     /**
-     * Interrupts the thread. The JVM clears the flag of a thread in {@code Object.wait} before that
-     * thread can note it, so it is noted here.
+     * A waiting thread moves its interrupt from the flag to a field. In {@code Object.wait} it does
+     * so while it holds the monitor; otherwise it sets the field first.
      */
-    public void interrupt() {
-        if (awaitedMonitor != null) {
-            isInterruptPending = true;
-        }
-        thread.interrupt();
-    }
-
-    /** The order matters: a parked thread sets the field before it clears the flag. */
     public boolean isInterrupted() {
-        return thread.isInterrupted() || isInterruptPending;
+        Object monitor = awaitedMonitor;
+        if (monitor == null || !canWake()) {
+            return thread.isInterrupted() || isInterruptPending;
+        }
+        synchronized (monitor) {
+            return thread.isInterrupted() || isInterruptPending;
+        }
     }
 
     /** The state that the application would see if the thread really waited. */
