@@ -39,6 +39,7 @@ class DeterminismRulesTest {
             "io.biplane.gateway.recording",
             "io.biplane.gateway.folder.RealFolder",
             "io.biplane.gateway.live.LiveSession",
+            "io.biplane.gateway.demo.Exec",
             "io.biplane.gateway.demo.Prompt");
 
     private static final DescribedPredicate<JavaClass> SIMULATED = describe(

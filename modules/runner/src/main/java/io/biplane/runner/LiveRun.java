@@ -70,6 +70,10 @@ public final class LiveRun implements AutoCloseable {
         this.executor = new VerbExecutor(world, new Waiting(simulation()), targets);
     }
 
+    public Scenario scenario() {
+        return scenario;
+    }
+
     public Simulation simulation() {
         return world.simulation();
     }

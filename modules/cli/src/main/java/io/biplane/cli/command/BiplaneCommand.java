@@ -135,6 +135,8 @@ public final class BiplaneCommand implements Runnable {
         commandLine.getCommandSpec().versionProvider(() -> new String[] {versionText()});
         commandLine.setOut(new PrintWriter(environment.out(), true, StandardCharsets.UTF_8));
         commandLine.setErr(new PrintWriter(environment.err(), true, StandardCharsets.UTF_8));
+        // The arguments of exec's command must reach it as they are.
+        commandLine.setExpandAtFiles(!words.contains("exec") || !words.contains("--"));
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpAutoWidth(false);
         commandLine.setUsageHelpWidth(100);
@@ -155,6 +157,7 @@ public final class BiplaneCommand implements Runnable {
         commands.put("demo", new Entry(DemoCommand.class, DemoCommand::new));
         commands.put("lesson", new Entry(LessonCommand.class, LessonCommand::new));
         commands.put("lint", new Entry(LintCommand.class, LintCommand::new));
+        commands.put("exec", new Entry(ExecCommand.class, ExecCommand::new));
         commands.put("workload", new Entry(WorkloadCommand.class, WorkloadCommand::new));
         commands.put("node", new Entry(NodeCommand.class, NodeCommand::new));
         commands.put("replay", new Entry(ReplayCommand.class, ReplayCommand::new));

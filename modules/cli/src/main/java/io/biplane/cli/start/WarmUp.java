@@ -22,7 +22,7 @@ public final class WarmUp {
             List.of("run", "replay", "report", "shrink", "swarm", "diff", "blame");
 
     /** Those whose nodes keep their data on the heap; they need no argument. */
-    private static final List<String> ON_THE_HEAP = List.of("demo", "failover");
+    private static final List<String> ON_THE_HEAP = List.of("demo", "exec", "lesson", "failover");
 
     private final Optional<Thread> thread;
 

@@ -16,6 +16,7 @@ import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.runner.live.DemoRequest;
+import io.biplane.runner.live.ExecRequest;
 import io.biplane.runner.live.LiveEngine;
 import io.biplane.runner.live.ReplayView;
 import io.biplane.runner.live.Terminal;
@@ -108,7 +109,7 @@ public final class DemoEngine implements LiveEngine {
         }
     }
 
-    private static SessionPlan plan(DemoRequest request, DemoScenario scenario) {
+    static SessionPlan plan(DemoRequest request, DemoScenario scenario) {
         return new SessionPlan(
                 request.build(),
                 recordableFlags(request),
@@ -146,7 +147,7 @@ public final class DemoEngine implements LiveEngine {
     }
 
     /** Before anything is begun or replaced. */
-    private static void check(String flag, Path file, boolean mayBeReplaced) {
+    static void check(String flag, Path file, boolean mayBeReplaced) {
         if (!mayBeReplaced) {
             throw new CannotServe(flag + " " + file
                     + " would replace something else; name a new file, or leave the flag out");
@@ -170,7 +171,7 @@ public final class DemoEngine implements LiveEngine {
         }
     }
 
-    private static List<Endpoints> endpoints(
+    static List<Endpoints> endpoints(
             DemoRequest request, DemoScenario scenario, Optional<Path> certificates)
             throws IOException {
         DemoRequest.Access access = request.access();
@@ -265,6 +266,11 @@ public final class DemoEngine implements LiveEngine {
         }
         prompt.rethrow();
         return hasSucceeded;
+    }
+
+    @Override
+    public OptionalInt exec(ExecRequest request, Terminal terminal) {
+        return Exec.run(request, terminal);
     }
 
     @Override

@@ -52,6 +52,7 @@ final class Prompt implements LiveSession.Listener {
 
         private boolean isAnswered;
         private boolean isOver;
+        private boolean hasTrouble;
     }
 
     Prompt(Terminal terminal) {
@@ -80,6 +81,7 @@ final class Prompt implements LiveSession.Listener {
     @Override
     public void trouble(String text) {
         synchronized (state) {
+            state.hasTrouble = true;
             terminal.err().print("biplane: " + text + "\n");
             terminal.err().flush();
         }
@@ -180,7 +182,15 @@ final class Prompt implements LiveSession.Listener {
         return state.isAnswered;
     }
 
-    private boolean isOver() {
+    /** Whether something has not worked, such as a port or the recording. */
+    boolean hasReportedTrouble() {
+        synchronized (state) {
+            return state.hasTrouble;
+        }
+    }
+
+    /** Whether the simulation has stopped, or the user wants to end. */
+    boolean isOver() {
         synchronized (state) {
             return state.isOver || terminal.interrupted().getAsBoolean();
         }

@@ -28,12 +28,15 @@ final class Urls {
                 + "?options=-ccluster%3Dsystem";
     }
 
-    /** In a URL's user information a plus sign is no space. */
+    /**
+     * Percent-encodes a text. To libpq, and in a URL's user information, a plus sign is no space.
+     */
+    static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
     private String user() {
-        return access.password()
-                .map(password -> "demo:"
-                        + URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20"))
-                .orElse("root");
+        return access.password().map(password -> "demo:" + encode(password)).orElse("root");
     }
 
     /** Over a unix socket, as {@code root}. */

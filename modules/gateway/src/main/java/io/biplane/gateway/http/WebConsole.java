@@ -138,11 +138,15 @@ public final class WebConsole implements AutoCloseable {
         return backend.watch(watch, homes);
     }
 
-    /** Logs in as the form does, and returns the value of a Cookie header. Any thread. */
-    public Optional<String> logIn(String user, String password) {
+    /** Logs an operator in, and returns the value of a Cookie header. Any thread. */
+    public Optional<String> logInOperator(String user, String password) {
         Site site = backend.sites().get(0);
         return site.logins()
                 .logIn(user, password, site.status())
+                .filter(secret -> site.logins()
+                        .visitor(secret, site.status())
+                        .filter(Visitor::isOperator)
+                        .isPresent())
                 .map(secret -> site.cookie() + "=" + secret);
     }
 

@@ -349,6 +349,16 @@ public final class LiveSession implements AutoCloseable {
         recorder.goOnAt(file);
     }
 
+    /** False once the recording could not be written. */
+    public boolean isRecorded() {
+        return !recorder.hasFailed();
+    }
+
+    /** The ids of the timeline's faults that have not fired; for a session that is closed. */
+    public List<String> unfiredFaults() {
+        return current.unfiredFaults();
+    }
+
     /** Ends the session: clients are cut off, the recording is complete. */
     @Override
     public void close() {

@@ -4,11 +4,14 @@ import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.cluster.SimCluster;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +25,7 @@ import java.util.function.BiConsumer;
 final class LiveWorld implements AutoCloseable {
     private final Exchanges exchanges = new Exchanges();
     private final Set<String> upNodes = new TreeSet<>();
+    private final Set<String> unfiredFaults = new LinkedHashSet<>();
     private final SessionWorld world;
     private final PacerTempo tempo;
     private Runnable showInPages = () -> {};
@@ -43,6 +47,10 @@ final class LiveWorld implements AutoCloseable {
         PacerTempo[] made = new PacerTempo[1];
         this.world = new SessionWorld(plan, uris, (watch, homes) -> {
             Simulation simulation = watch.run().simulation();
+            watch.run().scenario().timeline().stream()
+                    .filter(TimelineStep::disturbs)
+                    .forEach(step -> unfiredFaults.add(step.id()));
+            watch.faults().onChange(window -> unfiredFaults.remove(window.step()));
             showInPages = observers.attach(watch, homes);
             made[0] = new PacerTempo(
                     simulation,
@@ -77,6 +85,10 @@ final class LiveWorld implements AutoCloseable {
 
     Exchanges exchanges() {
         return exchanges;
+    }
+
+    List<String> unfiredFaults() {
+        return List.copyOf(unfiredFaults);
     }
 
     boolean isUp(String node) {

@@ -46,6 +46,7 @@ public final class Recorder implements AutoCloseable {
 
     private final Consumer<String> trouble;
     private final Thread thread;
+    private volatile boolean hasFailed;
 
     /** Fails when the thread ends, so that nobody waits for an order that it has left. */
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -136,6 +137,7 @@ public final class Recorder implements AutoCloseable {
                 path = writeTo(path.get(), files);
             }
         } catch (IOException | UncheckedIOException full) {
+            hasFailed = true;
             trouble.accept("the session is no longer recorded: " + full.getMessage());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -236,6 +238,11 @@ public final class Recorder implements AutoCloseable {
             file.force();
             frames.onSynced(covered);
         }
+    }
+
+    /** Whether a write has failed, which ends the recording. */
+    public boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Writes what there is and waits until it is durable. */

@@ -4,6 +4,7 @@ import io.biplane.scenario.lesson.LessonFile;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.ServiceLoader;
 
 /**
@@ -46,6 +47,15 @@ public interface LiveEngine {
      * @throws io.biplane.kernel.trace.ReplayDiverged when the session takes another course
      */
     void replay(Path file, String build, ReplayView view, Terminal terminal);
+
+    /**
+     * Serves a scenario's cluster while a command runs.
+     *
+     * @return the command's exit code; empty if the user has interrupted it
+     * @throws CannotServe when the cluster cannot be served, or the command cannot start
+     * @throws IllegalStateException when the simulation has stopped
+     */
+    OptionalInt exec(ExecRequest request, Terminal terminal);
 
     /** The engine on the class path. */
     static Optional<LiveEngine> installed() {
