@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The pages of the console, and who may see each. Source: docs/reference/operations.md §6. The
- * browser has a module of the same name for each, under {@code web/pages}.
+ * The pages of the console, and who may see each. Source: CockroachDB, "DB Console overview". The
+ * browser has a component for each under {@code web/pages}.
  */
 @NullMarked
 enum Page {
