@@ -303,7 +303,8 @@ final class AdminVerbs {
                         () -> String.valueOf(targets.splitKey(firing.step().id(), split.table())));
         String database = cluster.storedTables()
                 .named(virtualCluster, split.table())
-                .map(table -> Unparser.name(table.name().database()) + ".public.")
+                .map(table -> Unparser.name(table.name().database()) + "."
+                        + Unparser.schema(table.name().schema()) + ".")
                 .orElse("");
         String statement = "ALTER TABLE " + database + Unparser.name(split.table())
                 + " SPLIT AT VALUES ('" + key.replace("'", "''") + "')";

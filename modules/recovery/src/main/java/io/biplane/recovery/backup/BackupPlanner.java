@@ -16,6 +16,7 @@ import io.biplane.recovery.format.Versions;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -65,17 +66,17 @@ public final class BackupPlanner {
     /**
      * Resolves the targets and, for an incremental, the backup that it continues.
      *
-     * @param database in which unqualified tables are looked up
+     * @param path in which unqualified tables are looked up
      * @param end the time to back up, not in the future; the statement's own clause is not read
      */
-    public Promise<Planned> plan(BackupStatement.Backup statement, String database, Timestamp end) {
+    public Promise<Planned> plan(BackupStatement.Backup statement, SearchPath path, Timestamp end) {
         return Promise.ready(statement)
                 .then(any -> Features.require(IS_ENABLED, "BACKUP", context.server()))
                 .flatMap(any -> source(statement.targets(), end))
                 .flatMap(source -> BackupCollection.open(statement.collection(), context)
                         .flatMap(collection -> chain(statement, collection, source, end)
-                                .flatMap(chain -> plan(
-                                        statement, database, end, source, collection, chain))));
+                                .flatMap(chain ->
+                                        plan(statement, path, end, source, collection, chain))));
     }
 
     /**
@@ -193,7 +194,7 @@ public final class BackupPlanner {
 
     private Promise<Planned> plan(
             BackupStatement.Backup statement,
-            String database,
+            SearchPath path,
             Timestamp end,
             Source source,
             BackupCollection collection,
@@ -207,7 +208,7 @@ public final class BackupPlanner {
                         page -> {})
                 .map(descriptors -> {
                     Coverage coverage =
-                            coverage(statement.targets(), database, source, descriptors, end);
+                            coverage(statement.targets(), path, source, descriptors, end);
                     TreeSet<Long> introduced = new TreeSet<>(coverage.tables());
                     chain.ifPresent(found -> introduced.removeAll(
                             found.last().manifest().coverage().tables()));
@@ -237,12 +238,12 @@ public final class BackupPlanner {
     /** A whole database includes the tables that it had at any time that can be restored. */
     private static Coverage coverage(
             BackupStatement.Targets targets,
-            String database,
+            SearchPath path,
             Source source,
             List<KeyVersion> descriptors,
             Timestamp end) {
-        Selection selection = Selection.of(
-                targets, Metadata.catalog(Versions.liveAt(descriptors, end)), database);
+        Selection selection =
+                Selection.of(targets, Metadata.catalog(Versions.liveAt(descriptors, end)), path);
         TreeSet<Long> databases = new TreeSet<>();
         if (!targets.isCluster()) {
             selection.databases().forEach(whole -> databases.add(whole.id()));

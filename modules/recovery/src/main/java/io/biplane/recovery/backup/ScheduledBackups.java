@@ -3,6 +3,7 @@ package io.biplane.recovery.backup;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
@@ -14,6 +15,8 @@ import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.record.ScheduleTable;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,21 +33,32 @@ public final class ScheduledBackups {
     /**
      * A schedule's payload. Its command is the BACKUP statement.
      *
-     * @param database in which unqualified tables are looked up
+     * @param path in which unqualified tables are looked up
      * @param full the folder that incrementals append to; empty before the first full backup, and
      *     for a schedule of full backups
      */
-    private record Payload(String database, String full) {
+    private record Payload(SearchPath path, String full) {
         private static final int FORMAT = 1;
 
         static Payload of(ScheduleRecord schedule) {
             ByteReader in = new ByteReader(schedule.payload());
             in.version(FORMAT);
-            return new Payload(in.text(), in.text());
+            String database = in.text();
+            String full = in.text();
+            List<String> schemas = new ArrayList<>();
+            while (!in.atEnd()) {
+                schemas.add(in.text());
+            }
+            return new Payload(
+                    schemas.isEmpty() ? SearchPath.of(database) : new SearchPath(database, schemas),
+                    full);
         }
 
         byte[] encode() {
-            return new ByteWriter(64).varint(FORMAT).text(database).text(full).toBytes();
+            ByteWriter out =
+                    new ByteWriter(64).varint(FORMAT).text(path.database()).text(full);
+            path.schemas().forEach(out::text);
+            return out.toBytes();
         }
     }
 
@@ -54,8 +68,8 @@ public final class ScheduledBackups {
     }
 
     /** The payload of a new schedule. */
-    public static byte[] payload(String database) {
-        return new Payload(database, "").encode();
+    public static byte[] payload(SearchPath path) {
+        return new Payload(path, "").encode();
     }
 
     Promise<?> createJob(KvTransaction transaction, ScheduleRecord schedule, long jobId) {
@@ -72,7 +86,7 @@ public final class ScheduledBackups {
                         command.into(
                                 command.subdirectory().map(latest -> payload.full()),
                                 command.collection()),
-                        payload.database(),
+                        payload.path(),
                         context.server().clock().now())
                 .then(planned -> planner.create(transaction, jobId, planned, schedule.id()));
     }
@@ -108,8 +122,7 @@ public final class ScheduledBackups {
             BackupPlan plan,
             String folder) {
         Payload before = Payload.of(incrementals);
-        ScheduleRecord next =
-                incrementals.withPayload(new Payload(before.database(), folder).encode());
+        ScheduleRecord next = incrementals.withPayload(new Payload(before.path(), folder).encode());
         boolean isWaiting = before.full().isEmpty() && incrementals.isPaused();
         table.update(
                 transaction,

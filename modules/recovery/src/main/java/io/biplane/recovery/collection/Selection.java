@@ -32,10 +32,11 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
     /**
      * Resolves the targets; fails with 42P01, 3D000 or 3F000. A cluster means all its databases.
      *
-     * @param current the session's database
+     * @param path the session's
      */
     public static Selection of(
-            BackupStatement.Targets targets, CatalogSnapshot catalog, String current) {
+            BackupStatement.Targets targets, CatalogSnapshot catalog, SearchPath path) {
+        String current = path.database();
         TreeMap<Long, DatabaseDescriptor> databases = new TreeMap<>();
         TreeMap<Long, TableDescriptor> tables = new TreeMap<>();
         Consumer<DatabaseDescriptor> addDatabase = database -> {
@@ -47,7 +48,7 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
         } else if (targets instanceof BackupStatement.Tables named) {
             for (BackupStatement.TablePattern pattern : named.patterns()) {
                 if (!pattern.isWildcard()) {
-                    addWithNeeds(table(pattern.name(), catalog, current), catalog, tables);
+                    addWithNeeds(table(pattern.name(), catalog, path), catalog, tables);
                     continue;
                 }
                 DatabaseDescriptor database = databaseOf(pattern.name(), catalog, current);
@@ -109,8 +110,8 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
     }
 
     private static TableDescriptor table(
-            Query.TableName name, CatalogSnapshot catalog, String current) {
-        TableDescriptor table = TableNames.resolve(catalog, SearchPath.of(current), name);
+            Query.TableName name, CatalogSnapshot catalog, SearchPath path) {
+        TableDescriptor table = TableNames.resolve(catalog, path, name);
         if (table.isSystem()) {
             throw notStored(name);
         }

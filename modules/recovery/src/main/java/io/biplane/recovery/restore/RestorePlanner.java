@@ -16,6 +16,7 @@ import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -64,10 +65,10 @@ public final class RestorePlanner {
     /**
      * Checks the statement against the backup and this cluster, and commits the job.
      *
-     * @param database in which unqualified tables are looked up
+     * @param path in which unqualified tables are looked up
      * @param asOf the statement's time, which may lie in this cluster's future
      */
-    public Promise<Boolean> start(long jobId, String database, Optional<Timestamp> asOf) {
+    public Promise<Boolean> start(long jobId, SearchPath path, Optional<Timestamp> asOf) {
         Features.require(IS_ENABLED, "RESTORE", context.server());
         if (unit == RestorePlan.Unit.VIRTUAL_CLUSTER
                 && !context.server().tenant().isSystem()) {
@@ -81,11 +82,11 @@ public final class RestorePlanner {
         }
         return BackupCollection.open(statement.collection(), context)
                 .flatMap(collection -> RestorePoint.find(collection, statement.subdirectory(), asOf)
-                        .flatMap(point -> start(jobId, database, collection, point)));
+                        .flatMap(point -> start(jobId, path, collection, point)));
     }
 
     private Promise<Boolean> start(
-            long jobId, String database, BackupCollection collection, RestorePoint point) {
+            long jobId, SearchPath path, BackupCollection collection, RestorePoint point) {
         Layer last = point.chain().last();
         Coverage coverage = last.manifest().coverage();
         checkVersion(last);
@@ -94,7 +95,7 @@ public final class RestorePlanner {
         RestorePlan plan = plan(
                 collection.resolvedUri(),
                 point,
-                select(metadata.catalog(), coverage, database),
+                select(metadata.catalog(), coverage, path),
                 metadata.catalog());
         RestoredObjects.checkComplete(metadata.catalog(), plan.tables());
         if (!statement.skipsMissingForeignKeys()) {
@@ -164,10 +165,10 @@ public final class RestorePlanner {
         }
     }
 
-    private Selection select(CatalogSnapshot catalog, Coverage coverage, String database) {
+    private Selection select(CatalogSnapshot catalog, Coverage coverage, SearchPath path) {
         Selection selection;
         try {
-            selection = Selection.of(statement.targets(), catalog, database);
+            selection = Selection.of(statement.targets(), catalog, path);
         } catch (SqlException unresolved) {
             SqlError cause = unresolved.error();
             throw SqlError.of(

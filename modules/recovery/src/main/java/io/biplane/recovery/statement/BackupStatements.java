@@ -91,7 +91,7 @@ final class BackupStatements {
                 .orElseGet(context.server().clock()::now);
         BackupPlanner planner = new BackupPlanner(context);
         long id = jobs.newId();
-        return planner.plan(statement, session.database(), end)
+        return planner.plan(statement, session.path(), end)
                 .flatMap(planned -> Transactions.run(context.kv(), transaction -> {
                     planner.create(transaction, id, planned, 0);
                     return Promise.ready(true);
@@ -111,7 +111,7 @@ final class BackupStatements {
                         ? CoordinatorPort.RefreshSystem.INSTANCE
                         : CoordinatorPort.RefreshOwn.INSTANCE;
         return new RestorePlanner(context, statement)
-                .start(id, session.database(), statement.asOf().map(session::anyTime))
+                .start(id, session.path(), statement.asOf().map(session::anyTime))
                 .then(created -> jobs.notifyServers())
                 .flatMap(created -> statement.isDetached()
                         ? Promise.ready(detached(id))

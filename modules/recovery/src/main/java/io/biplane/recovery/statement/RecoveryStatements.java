@@ -51,7 +51,7 @@ public final class RecoveryStatements implements RecoveryPort {
             return new BackupStatements(context).run(backup, session);
         }
         if (statement instanceof CreateSchedule create) {
-            return new ScheduleCreation(context, create, session.database()).run();
+            return new ScheduleCreation(context, create, session.path()).run();
         }
         if (statement instanceof ConnectionStatement connection) {
             return new ExternalConnections(context)

@@ -8,6 +8,7 @@ import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -49,7 +50,7 @@ final class ScheduleCreation {
 
     private final ControlContext context;
     private final CreateSchedule statement;
-    private final String database;
+    private final SearchPath path;
     private final long nowNanos;
     private final String label;
     private final Cron recurrence;
@@ -61,10 +62,10 @@ final class ScheduleCreation {
     private final long firstRunAtNanos;
 
     /** Fails on an invalid recurrence or option. */
-    ScheduleCreation(ControlContext context, CreateSchedule statement, String database) {
+    ScheduleCreation(ControlContext context, CreateSchedule statement, SearchPath path) {
         this.context = context;
         this.statement = statement;
-        this.database = database;
+        this.path = path;
         this.nowNanos = new Jobs(context).nowNanos();
         this.label = statement.label().orElse("BACKUP " + TimeUnit.NANOSECONDS.toSeconds(nowNanos));
         this.recurrence = parsed(statement.recurrence(), this::cron);
@@ -169,7 +170,7 @@ final class ScheduleCreation {
      */
     private Promise<String> checkedCollection() {
         return new BackupPlanner(context)
-                .plan(statement.backup(), database, context.server().clock().now())
+                .plan(statement.backup(), path, context.server().clock().now())
                 .flatMap(planned -> BackupCollection.open(planned.plan().uri(), context))
                 .flatMap(collection -> collection.fullBackups().map(backups -> {
                     if (!backups.isEmpty() && !statement.options().ignoresExistingBackups()) {
@@ -226,7 +227,7 @@ final class ScheduleCreation {
                 OptionalLong.empty(),
                 state,
                 0,
-                ScheduledBackups.payload(database));
+                ScheduledBackups.payload(path));
     }
 
     private String command(Optional<String> subdirectory, String uri) {

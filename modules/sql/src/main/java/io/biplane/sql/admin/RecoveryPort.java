@@ -5,6 +5,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.RecoveryStatement;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.SqlType;
@@ -19,8 +20,8 @@ public interface RecoveryPort {
 
     /** What a statement needs from the session that runs it. */
     interface Session {
-        /** The name of the current database, which need not exist. */
-        String database();
+        /** Where unqualified names are looked up. */
+        SearchPath path();
 
         /** The time after AS OF SYSTEM TIME; fails if it is in the future. */
         Timestamp pastTime(Expr clause);

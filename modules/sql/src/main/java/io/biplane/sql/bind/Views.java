@@ -10,7 +10,9 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.relation.Rel;
+import io.biplane.sql.types.style.CatalogNames;
 import io.biplane.sql.types.style.TextSettings;
+import io.biplane.sql.types.style.TextStyle;
 import io.biplane.sql.typing.Parameters;
 import io.biplane.sql.typing.UserTypes;
 
@@ -53,7 +55,7 @@ public final class Views {
             sources.add(new ViewDefinition.Source(written, object.id(), columns));
         });
         return new Defined(
-                new ViewDefinition(Unparser.unparse(query), sources),
+                new ViewDefinition(Unparser.unparse(query), sources, settings),
                 outputs,
                 List.copyOf(context.names().named().values()));
     }
@@ -68,14 +70,20 @@ public final class Views {
 
     /** The query of {@code view}. Errors point at {@code position}. */
     static Rel bind(TableDescriptor view, BindingContext context, int position) {
-        Statement.Select query = (Statement.Select)
-                SqlParser.parse(view.info().view().orElseThrow().sql()).statement();
+        ViewDefinition definition = view.info().view().orElseThrow();
+        Statement.Select query =
+                (Statement.Select) SqlParser.parse(definition.sql()).statement();
+        TextStyle outer = context.parameters().literals();
+        context.parameters()
+                .readLiteralsBy(new TextStyle(definition.literals(), CatalogNames.NONE));
         try {
             return context.names()
                     .within(view, () -> new QueryBinder(context.apart(position)).bind(query))
                     .rel();
         } catch (SqlException failure) {
             throw failure.error().at(position).toException();
+        } finally {
+            context.parameters().readLiteralsBy(outer);
         }
     }
 
@@ -95,7 +103,7 @@ public final class Views {
             return false;
         }
         TableDescriptor without = view.toBuilder()
-                .info(view.info().with(new ViewDefinition(whole.sql(), sources)))
+                .info(view.info().with(whole.withSources(sources)))
                 .build();
         try {
             return !alone(catalog, view).equals(alone(catalog, without));

@@ -2,9 +2,13 @@ package io.biplane.sql.catalog;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
+import io.biplane.base.codec.CorruptDataException;
+import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +20,10 @@ import java.util.function.LongUnaryOperator;
  * The query of a view, and what its names meant when the view was created.
  *
  * @param sql canonical text
+ * @param literals the settings of the defining session, by which its literals are read
  */
 @NullMarked
-public record ViewDefinition(String sql, List<Source> sources) {
+public record ViewDefinition(String sql, List<Source> sources, TextSettings literals) {
     /**
      * A relation or type that the query names.
      *
@@ -34,7 +39,11 @@ public record ViewDefinition(String sql, List<Source> sources) {
     }
 
     public ViewDefinition withSql(String text) {
-        return new ViewDefinition(text, sources);
+        return new ViewDefinition(text, sources, literals);
+    }
+
+    public ViewDefinition withSources(List<Source> others) {
+        return new ViewDefinition(sql, others, literals);
     }
 
     public Optional<Source> source(List<String> written) {
@@ -44,20 +53,20 @@ public record ViewDefinition(String sql, List<Source> sources) {
     }
 
     ViewDefinition withIds(LongUnaryOperator ids) {
-        return new ViewDefinition(
-                sql,
-                sources.stream()
-                        .map(source -> source.id() < 0
-                                ? source
-                                : new Source(
-                                        source.written(),
-                                        ids.applyAsLong(source.id()),
-                                        source.columns()))
-                        .toList());
+        return withSources(sources.stream()
+                .map(source -> source.id() < 0
+                        ? source
+                        : new Source(
+                                source.written(), ids.applyAsLong(source.id()), source.columns()))
+                .toList());
     }
 
     void write(ByteWriter out) {
-        out.text(sql).varint(sources.size());
+        out.text(sql)
+                .constant(literals.dateOrder())
+                .constant(literals.intervalForm())
+                .text(literals.zone().getId());
+        out.varint(sources.size());
         for (Source source : sources) {
             out.varint(source.written().size());
             source.written().forEach(out::text);
@@ -68,6 +77,14 @@ public record ViewDefinition(String sql, List<Source> sources) {
 
     static ViewDefinition read(ByteReader in) {
         String sql = in.text();
+        TextSettings usual = TextSettings.DEFAULT;
+        TextSettings literals = new TextSettings(
+                usual.dateForm(),
+                in.constant(TextSettings.DateOrder.values()),
+                in.constant(TextSettings.IntervalForm.values()),
+                zone(in.text()),
+                usual.extraFloatDigits(),
+                usual.isByteaEscaped());
         List<Source> sources = new ArrayList<>();
         for (int left = in.count(1); left > 0; left--) {
             List<String> written = new ArrayList<>();
@@ -81,6 +98,14 @@ public record ViewDefinition(String sql, List<Source> sources) {
             }
             sources.add(new Source(written, id, columns));
         }
-        return new ViewDefinition(sql, sources);
+        return new ViewDefinition(sql, sources, literals);
+    }
+
+    private static ZoneId zone(String id) {
+        try {
+            return ZoneId.of(id);
+        } catch (DateTimeException unknown) {
+            throw new CorruptDataException("unknown time zone " + id, unknown);
+        }
     }
 }

@@ -122,7 +122,8 @@ public final class Backfill {
                                 SqlState.NOT_NULL_VIOLATION,
                                 "column \"" + column + "\" of relation \"" + table.name()
                                         + "\" contains null values")
-                        .subject(new SqlError.Subject(table.name(), column, ""))
+                        .subject(new SqlError.Subject(
+                                table.info().schema(), table.name(), column, ""))
                         .toException();
             }
         }

@@ -108,7 +108,8 @@ public final class ChangeExecutor {
                         SqlState.UNIQUE_VIOLATION,
                         "duplicate key value violates unique constraint \"" + index.name() + "\"")
                 .detail("Key (" + names + ")=(" + values + ") already exists.")
-                .subject(new SqlError.Subject(index.table().name(), "", index.name()));
+                .subject(new SqlError.Subject(
+                        index.table().info().schema(), index.table().name(), "", index.name()));
     }
 
     /** 23505 for a key that a commit found to exist. */

@@ -60,7 +60,11 @@ final class TableWriter {
                                 SqlState.NOT_NULL_VIOLATION,
                                 "null value in column \"" + column.name()
                                         + "\" violates not-null constraint")
-                        .subject(new SqlError.Subject(table.descriptor().name(), column.name(), ""))
+                        .subject(new SqlError.Subject(
+                                table.descriptor().info().schema(),
+                                table.descriptor().name(),
+                                column.name(),
+                                ""))
                         .toException();
             }
         }

@@ -76,7 +76,8 @@ final class Violations {
     }
 
     private static SqlError of(SqlState state, String message, TableDescriptor table, String name) {
-        return SqlError.of(state, message).subject(new SqlError.Subject(table.name(), "", name));
+        return SqlError.of(state, message)
+                .subject(new SqlError.Subject(table.info().schema(), table.name(), "", name));
     }
 
     private static String key(TableDescriptor table, List<Integer> ordinals, Object[] row) {

@@ -98,9 +98,7 @@ final class ObjectListing {
     }
 
     static String name(TableDescriptor object) {
-        String schema = object.info().schema();
-        return (schema.equals(Securable.SCHEMA) ? schema : Unparser.name(schema)) + "."
-                + Unparser.name(object.name());
+        return Unparser.schema(object.info().schema()) + "." + Unparser.name(object.name());
     }
 
     private static String view(TableDescriptor object, ViewDefinition view) {

@@ -207,6 +207,7 @@ public final class SchemaChanger {
                 Principal.ROOT.name(),
                 SearchPath.of(catalog.qualifiedName(table).database()),
                 false,
+                true,
                 host::awaitLeases,
                 names -> host.awaitLeases(),
                 host.dropped(),

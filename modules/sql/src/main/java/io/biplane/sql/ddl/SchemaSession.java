@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  * @param user who owns what it creates
  * @param path resolves its names
  * @param isSafeUpdates the value of {@code sql_safe_updates}
+ * @param isAlone whether the change is a transaction of its own
  * @param leaseWait completes when no SQL server can use a descriptor that was dropped before the
  *     call
  * @param endLeases completes when every SQL server reads the descriptors of these tables at each
@@ -33,6 +34,7 @@ public record SchemaSession(
         String user,
         SearchPath path,
         boolean isSafeUpdates,
+        boolean isAlone,
 
         Supplier<Promise<?>> leaseWait,
         Function<List<QualifiedName>, Promise<Boolean>> endLeases,

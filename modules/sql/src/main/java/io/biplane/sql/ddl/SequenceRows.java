@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.SequenceDefinition;
 import io.biplane.sql.catalog.SequenceState;
 import io.biplane.sql.catalog.StoredTable;
@@ -67,8 +68,16 @@ public final class SequenceRows {
     /** Locks the row, and buffers and returns what {@code change} makes of it. */
     public static Promise<SequenceState> change(
             KvTransaction transaction, StoredTable sequence, UnaryOperator<SequenceState> change) {
-        return transaction
-                .get(List.of(SequenceState.key(sequence)), RowLock.FOR_UPDATE)
+        return change(transaction, sequence, true, change);
+    }
+
+    static Promise<SequenceState> change(
+            KvTransaction transaction,
+            StoredTable sequence,
+            boolean isLocking,
+            UnaryOperator<SequenceState> change) {
+        List<Key> key = List.of(SequenceState.key(sequence));
+        return (isLocking ? transaction.get(key, RowLock.FOR_UPDATE) : transaction.get(key))
                 .map(values -> {
                     SequenceState old = SequenceState.of(
                             sequence,

@@ -17,6 +17,7 @@ import io.biplane.sql.types.Kind;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Runs CREATE SEQUENCE and ALTER SEQUENCE. */
 @NullMarked
@@ -80,10 +81,7 @@ final class SequenceStatements {
             edit.change(
                     sequence.toBuilder().info(sequence.info().with(definition)).build());
         }
-        return SequenceRows.change(
-                edit.transaction(),
-                edit.store().stored(sequence),
-                state -> options.applyTo(state, definition));
+        return change(sequence, state -> options.applyTo(state, definition));
     }
 
     /** TRUNCATE … RESTART IDENTITY. */
@@ -91,13 +89,23 @@ final class SequenceStatements {
         Promise<Boolean> all = Promise.ready(true);
         for (TableDescriptor sequence : ObjectLinks.ownedBy(edit.catalog(), table)) {
             long start = sequence.info().sequence().orElseThrow().start();
-            all = all.flatMap(done -> SequenceRows.change(
-                            edit.transaction(),
-                            edit.store().stored(sequence),
-                            state -> state.then(start, false))
-                    .map(state -> true));
+            all = all.flatMap(
+                    done -> change(sequence, state -> state.then(start, false)).map(state -> true));
         }
         return all;
+    }
+
+    /**
+     * Within a longer transaction it takes no lock. Callers of {@code nextval} wait in transactions
+     * of their own, so a deadlock with them could not be detected.
+     */
+    private Promise<SequenceState> change(
+            TableDescriptor sequence, UnaryOperator<SequenceState> change) {
+        return SequenceRows.change(
+                edit.transaction(),
+                edit.store().stored(sequence),
+                edit.session().isAlone(),
+                change);
     }
 
     private SequenceDefinition owned(

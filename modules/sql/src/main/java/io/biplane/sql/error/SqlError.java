@@ -18,8 +18,8 @@ public record SqlError(
      * An object of the schema that was violated; empty texts for what it is not about. Source:
      * PostgreSQL 15 manual §55.8, which has them for class 23.
      */
-    public record Subject(String table, String column, String constraint) {
-        public static final Subject NONE = new Subject("", "", "");
+    public record Subject(String schema, String table, String column, String constraint) {
+        public static final Subject NONE = new Subject("", "", "", "");
     }
 
     /**

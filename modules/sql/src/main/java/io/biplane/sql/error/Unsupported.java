@@ -45,6 +45,9 @@ public enum Unsupported {
     SCHEMA_DEFAULTS(
             "default privileges in a schema other than public",
             "Leave out IN SCHEMA, or use GRANT ... ON ALL TABLES IN SCHEMA."),
+    OBJECT_OPTION(
+            "this clause of a view, sequence or type",
+            "Leave it out, or drop the object and create it as it should be."),
     DATABASE_OPTION(
             "%s in CREATE DATABASE",
             "Leave it out: databases use UTF8 and the C locale, and have no owner."),

@@ -254,6 +254,11 @@ public final class Unparser {
                 .orElse("");
     }
 
+    /** A schema as it has to be written. {@code public} is a keyword that needs no quotes. */
+    public static String schema(String name) {
+        return name.equals("public") ? name : name(name);
+    }
+
     static String names(List<Name> names) {
         return "(" + list(names, name -> name(name.text())) + ")";
     }

@@ -37,6 +37,15 @@ final class UnsupportedFeatures {
             new Feature(Unsupported.PARTITION, IN_DDL + "(?<!\\() (partition) (?:all by|by|of) "),
             new Feature(Unsupported.PARTITION, IN_DDL + " (?:attach|detach) (partition) "),
             new Feature(Unsupported.PARTITION, "^(?:alter|show) (partitions?) "),
+            new Feature(
+                    Unsupported.OBJECT_OPTION,
+                    DEFINES + "view .*? (with) (?:\\(|(?:local |cascaded )?check) "),
+            new Feature(Unsupported.OBJECT_OPTION, DEFINES + "(recursive) view "),
+            new Feature(
+                    Unsupported.OBJECT_OPTION,
+                    "^alter (?:view|sequence) .*? (set|reset|alter|rename) (?!to )"),
+            new Feature(Unsupported.OBJECT_OPTION, "^alter type .*? (set|drop|alter) "),
+            new Feature(Unsupported.OTHER_USER_TYPE, DEFINES + "(domain) "),
             new Feature(Unsupported.GROUPING_SETS, " (grouping) sets \\( "),
             new Feature(Unsupported.GROUPING_SETS, " (?:by|,) (rollup|cube) \\( "),
             new Feature(Unsupported.GROUPING_SETS, " group by (\\() \\) "),

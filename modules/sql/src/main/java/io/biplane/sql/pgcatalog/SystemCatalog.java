@@ -378,11 +378,6 @@ public final class SystemCatalog implements CatalogNames {
 
     private String text(Relation relation) {
         String name = PostgresKeywords.quoted(relation.name());
-        return isVisible(relation)
-                ? name
-                : (relation.schema().equals(Relations.PUBLIC)
-                                ? Relations.PUBLIC
-                                : PostgresKeywords.quoted(relation.schema()))
-                        + "." + name;
+        return isVisible(relation) ? name : EnumKind.quoted(relation.schema()) + "." + name;
     }
 }

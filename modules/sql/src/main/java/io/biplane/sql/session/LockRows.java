@@ -39,7 +39,7 @@ final class LockRows {
                 lock.rangeId(),
                 orNull(table.map(TableDescriptor::id)),
                 orNull(table.map(of -> catalog.qualifiedName(of).database())),
-                orNull(table.map(of -> "public")),
+                orNull(table.map(of -> of.info().schema())),
                 orNull(table.map(TableDescriptor::name)),
                 orNull(index.map(StoredIndex::name)),
                 Bytes.wrap(lock.key().bytes()),

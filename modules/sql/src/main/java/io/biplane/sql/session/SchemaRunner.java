@@ -89,6 +89,7 @@ final class SchemaRunner {
                 view.user(),
                 view.path(),
                 variables.isOn("sql_safe_updates"),
+                transaction.open().isEmpty(),
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
                 this::endLeasesOn,
                 controlPlane.droppedData(),

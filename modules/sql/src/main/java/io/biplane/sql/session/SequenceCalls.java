@@ -92,6 +92,7 @@ final class SequenceCalls {
     private final PlanSource plans;
     private final SequenceWrites writes;
     private final WorkCounters work;
+    private final SessionSequences.Latest atStart;
     private final TreeMap<Long, Track> tracks = new TreeMap<>();
     private final TreeMap<String, TableDescriptor> resolved = new TreeMap<>();
     private Optional<Place> place = Optional.empty();
@@ -113,6 +114,7 @@ final class SequenceCalls {
         this.plans = plans;
         this.writes = writes;
         this.work = work;
+        this.atStart = view.sequences().latest();
     }
 
     /** Runs one try of the statement. A later try reuses the values, which no client has seen. */
@@ -234,7 +236,7 @@ final class SequenceCalls {
 
     private SessionSequences.Latest latest() {
         if (latest.isEmpty()) {
-            latest = Optional.of(view.sequences().latest().copy());
+            latest = Optional.of(atStart.copy());
         }
         return latest.get();
     }

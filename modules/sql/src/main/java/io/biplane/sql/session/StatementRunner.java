@@ -23,6 +23,7 @@ import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -547,8 +548,8 @@ final class StatementRunner {
 
     private final class RecoverySession implements RecoveryPort.Session {
         @Override
-        public String database() {
-            return variables.database();
+        public SearchPath path() {
+            return view.path();
         }
 
         @Override

@@ -78,7 +78,7 @@ public final class Coercion {
                 return named(text, target.base());
             }
             try {
-                Object value = target.kind().parse(text, parameters.constants().style());
+                Object value = target.kind().parse(text, parameters.literals());
                 return new Scalar.Constant(value, target.base());
             } catch (SqlException malformed) {
                 throw malformed.error().at(position).toException();

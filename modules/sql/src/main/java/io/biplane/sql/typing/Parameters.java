@@ -9,6 +9,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextSettings;
+import io.biplane.sql.types.style.TextStyle;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class Parameters {
     private final SessionInfo constants;
     private SessionNeed need = SessionNeed.NONE;
     private UserTypes userTypes = UserTypes.NONE;
+    private TextStyle literals;
 
     /** {@code declared} may be shorter than {@code count} and hold UNKNOWN. */
     public Parameters(int count, List<SqlType> declared) {
@@ -31,6 +33,7 @@ public final class Parameters {
     /** The same in a session where text means what {@code settings} say. */
     public Parameters(int count, List<SqlType> declared, TextSettings settings) {
         this.constants = SessionInfo.ofConstants(settings);
+        this.literals = constants.style();
         for (int i = 0; i < count; i++) {
             SqlType type = i < declared.size() ? declared.get(i) : SqlType.UNKNOWN;
             types.add(SqlType.of(Types.inStatement(type.kind())));
@@ -65,6 +68,15 @@ public final class Parameters {
 
     public void useTypes(UserTypes known) {
         userTypes = known;
+    }
+
+    /** How string literals become values: as in the session, or in that which created a view. */
+    public TextStyle literals() {
+        return literals;
+    }
+
+    public void readLiteralsBy(TextStyle style) {
+        literals = style;
     }
 
     /** What constants are computed with. */

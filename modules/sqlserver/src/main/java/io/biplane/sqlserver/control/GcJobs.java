@@ -30,7 +30,7 @@ public final class GcJobs implements DroppedData {
                 transaction,
                 List.of(id),
                 "DROP TABLE " + Unparser.name(name.database()) + "."
-                        + (name.isInCreatedSchema() ? Unparser.name(name.schema()) : name.schema())
+                        + Unparser.schema(name.schema())
                         + "." + Unparser.name(name.table()));
     }
 

@@ -179,8 +179,8 @@ public final class ZoneTree {
             return "DATABASE " + Unparser.name(database.get().name());
         }
         TableDescriptor table = catalog.table(zone.object()).orElseThrow();
-        String name = Unparser.name(catalog.qualifiedName(table).database()) + ".public."
-                + Unparser.name(table.name());
+        String name = Unparser.name(catalog.qualifiedName(table).database()) + "."
+                + Unparser.schema(table.info().schema()) + "." + Unparser.name(table.name());
         return zone.index() == 0
                 ? "TABLE " + name
                 : "INDEX " + name + "@"

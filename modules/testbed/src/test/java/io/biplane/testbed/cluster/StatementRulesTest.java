@@ -60,6 +60,8 @@ class StatementRulesTest {
                 UserSessions.config(TestCluster.V25_4).unvirtualized(), "system")) {
             sessions.root(
                     "CREATE TABLE t (k INT8 PRIMARY KEY, v INT8, INDEX i (v))",
+                    "CREATE SEQUENCE seq",
+                    "CREATE TYPE mood AS ENUM ('a')",
                     "REVOKE CREATE ON SCHEMA public FROM public");
             for (String[] rule : rules()) {
                 if (rule[0].equals("allowed")) {

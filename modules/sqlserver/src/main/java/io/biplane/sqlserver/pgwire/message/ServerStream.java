@@ -120,7 +120,7 @@ public final class ServerStream {
         field('D', what.detail());
         field('H', what.hint());
         field('P', what.position() == 0 ? "" : String.valueOf(what.position()));
-        field('s', what.subject().table().isEmpty() ? "" : "public");
+        field('s', what.subject().schema());
         field('t', what.subject().table());
         field('c', what.subject().column());
         field('n', what.subject().constraint());
