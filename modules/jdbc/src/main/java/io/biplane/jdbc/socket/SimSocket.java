@@ -1,5 +1,6 @@
 package io.biplane.jdbc.socket;
 
+import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
@@ -85,7 +86,7 @@ final class SimSocket extends Socket {
     }
 
     private int read(byte[] target, int offset, int length) throws IOException {
-        sockets.checkCaller(true);
+        sockets.checkCaller();
         long timeout =
                 timeoutMillis == 0 ? Waits.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         if (!Waits.forNetwork(
@@ -116,7 +117,11 @@ final class SimSocket extends Socket {
     }
 
     private void write(byte[] source, int offset, int length) throws IOException {
-        sockets.checkCaller(length > 0 && source[offset] != TERMINATE);
+        if (length > 0 && source[offset] == TERMINATE && Turns.current() == null) {
+            // pgjdbc's cleaner closes a leaked connection whenever that is collected.
+            return;
+        }
+        sockets.checkCaller();
         int end = offset + length;
         for (int next = offset; next < end; ) {
             Waits.forNetwork(
@@ -230,7 +235,7 @@ final class SimSocket extends Socket {
 
         @Override
         public int available() throws IOException {
-            sockets.checkCaller(true);
+            sockets.checkCaller();
             return received.stream().mapToInt(ByteBuffer::remaining).sum();
         }
 

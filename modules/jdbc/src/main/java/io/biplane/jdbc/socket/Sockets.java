@@ -72,7 +72,7 @@ public final class Sockets {
     }
 
     SimSocket open(String port) throws SocketException {
-        checkCaller(true);
+        checkCaller();
         SimSocket socket = new SimSocket(this, ++opened);
         open.put(opened, socket);
         ConnectionSecrets secrets = new ConnectionSecrets(
@@ -100,13 +100,8 @@ public final class Sockets {
         return Turns.current() == turns && !turns.isEnding();
     }
 
-    /**
-     * Throws unless the caller is a thread of this run.
-     *
-     * @param failsTest whether a foreign thread fails the test; pgjdbc's cleaner writes to a leaked
-     *     connection whenever that is collected
-     */
-    void checkCaller(boolean failsTest) throws SocketException {
+    /** Throws, and fails the test, unless the caller is a thread of this run. */
+    void checkCaller() throws SocketException {
         if (isOwnThread()) {
             return;
         }
@@ -117,7 +112,7 @@ public final class Sockets {
         }
         if (callers != null) {
             current().listener.misused(STALE);
-        } else if (failsTest) {
+        } else {
             listener.misused(foreignThread());
         }
         throw new SocketException(callers == null && !turns.isEnding() ? foreignThread() : STALE);
