@@ -2,6 +2,7 @@ package io.biplane.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 
@@ -76,6 +77,9 @@ class SimulationsTest {
     }
 
     private static List<VerbFacts> facts(Class<?> verbs) throws ReflectiveOperationException {
+        if (verbs == ApplicationFault.class) {
+            return List.of(); // it needs an application, and module junit tests it with one
+        }
         if (!verbs.isSealed()) {
             return List.of((VerbFacts) verbs.getField("FACTS").get(null));
         }

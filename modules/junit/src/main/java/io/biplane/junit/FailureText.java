@@ -93,12 +93,12 @@ final class FailureText {
     /**
      * The whole message.
      *
-     * @param failed the run that is told
+     * @param told the run that is told
      * @param part which the run was of its seed's
      * @param about lines about that part; none for the whole
      */
-    static String of(
-            TestPlan plan, TrialResult failed, Part part, List<String> about, Path folder) {
+    static String of(TestPlan plan, Trial.Run told, Part part, List<String> about, Path folder) {
+        TrialResult failed = told.result();
         StringBuilder text = new StringBuilder(replay(plan.test(), failed.seed(), part));
         text.append("\nseed ").append(failed.seed()).append(": ").append(failed.kind());
         List<String> drawn =
@@ -127,6 +127,7 @@ final class FailureText {
                     text.append(errors.isEmpty() ? "" : "\n\nErrors of clients");
                     errors.forEach(error -> text.append("\n  ").append(error.line()));
                 }));
+        text.append(told.connections());
         failed.run()
                 .ifPresent(
                         run -> text.append("\n\nreport  ").append(folder.resolve("report.html")));

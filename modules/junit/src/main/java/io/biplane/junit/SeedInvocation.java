@@ -107,7 +107,7 @@ record SeedInvocation(
                 if (!Thread.currentThread().isInterrupted()) {
                     throw stopped;
                 }
-                text = FailureText.of(plan, result, wanted.part(), List.of(STOPPED), folder);
+                text = FailureText.of(plan, run, wanted.part(), List.of(STOPPED), folder);
             }
             text += repeated;
             if (isKnown) {
@@ -173,8 +173,8 @@ record SeedInvocation(
         boolean isSame = told.result().kind().equals(run.result().kind());
         Attachment.publish(context, isSame ? own : folder);
         return isSame
-                ? FailureText.of(plan, told.result(), smallest, shrinking.about(told), own)
-                : FailureText.of(plan, run.result(), wanted.part(), shrinking.unsure(), folder);
+                ? FailureText.of(plan, told, smallest, shrinking.about(told), own)
+                : FailureText.of(plan, run, wanted.part(), shrinking.unsure(), folder);
     }
 
     private String notKept(TrialResult failed) {

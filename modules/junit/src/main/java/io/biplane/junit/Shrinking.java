@@ -68,6 +68,7 @@ final class Shrinking {
     private final Map<String, Part> others = new TreeMap<>();
 
     private int runs;
+    private boolean needsNoFault;
 
     /** Why there is no smaller one, if there is none. */
     private String verdict = "the run cannot be made smaller";
@@ -104,7 +105,9 @@ final class Shrinking {
             verdict = "not shrunk: the test also fails without any step, so it waits for the steps'"
                     + " effect or does not depend on them";
             plan.corpus().keepOnly(seed, "");
-            return Part.WHOLE;
+            // An application's threads race without any fault.
+            needsNoFault = plan.test().isApplication();
+            return needsNoFault ? Part.WHOLE.withSteps(List.of()) : Part.WHOLE;
         }
         Part smallest = new Shrinker(
                         this::failing, whole.course(), whole.removable(), premises(), isOver)
@@ -198,6 +201,10 @@ final class Shrinking {
                             : " and " + told.course().operationCount() + " of "
                                     + counted(operations, "operation"))
                     + " are enough" + tried);
+            if (needsNoFault) {
+                lines.add(
+                        "the test also fails without any fault: the bug needs none, or the test waits for a fault's effect");
+            }
             lines.add("the whole run: "
                     + FailureText.replay(plan.test(), whole.result().seed()));
         }

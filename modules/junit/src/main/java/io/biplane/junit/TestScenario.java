@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -116,6 +117,10 @@ record TestScenario(
          */
         private static final Overrides ON_HEAP =
                 Overrides.NONE.with("storage", "heap", "@BiplaneTest");
+
+        /** Both names of the setting that lets tables share a range. */
+        private static final Pattern COALESCING =
+                Pattern.compile("range_coalescing\\.application|tenant_coalesce_adjacent");
 
         private final TestName test;
         private final List<Change> changes = new ArrayList<>();
@@ -231,16 +236,30 @@ record TestScenario(
         }
 
         /** The nearest last. */
-        private Overrides overrides() {
+        private Overrides overrides(String text) {
             return new Overrides(
                     OptionalLong.empty(),
                     Stream.concat(
-                                    ON_HEAP.settings().stream(),
+                                    defaults(text).settings().stream(),
                                     changes.stream()
                                             .sorted(Comparator.comparingInt(
                                                     one -> -one.by().distance()))
                                             .map(Change::setting))
                             .toList());
+        }
+
+        /** An application's tables get their own ranges, unless the scenario has that setting. */
+        private Overrides defaults(String text) {
+            boolean isSet = Stream.concat(
+                            Stream.of(text),
+                            changes.stream().map(change -> change.setting().toString()))
+                    .anyMatch(COALESCING.asPredicate());
+            return test.isApplication() && !isSet
+                    ? ON_HEAP.with(
+                            "clusters.*.settings.\"spanconfig.range_coalescing.application.enabled\"",
+                            "false",
+                            "@BiplaneTest")
+                    : ON_HEAP;
         }
 
         private static List<String> quoted(String... values) {
@@ -284,8 +303,8 @@ record TestScenario(
                                                 "load:\n  " + load.begin() + ", timeout: 20s }",
                                                 load.checks())
                                         : DEFAULT.formatted(test, "", ""),
-                                overrides())
-                        : ScenarioFile.parse(path, text(), overrides());
+                                overrides(""))
+                        : ScenarioFile.parse(path, text(), overrides(text()));
                 List<Class<?>> own = OwnClass.require(file);
                 clients.ifPresent(named -> requireAll(named, own));
                 Map<String, List<Coverage>> sometimes = new TreeMap<>();

@@ -100,8 +100,9 @@ final class Trial {
      *
      * @param course what there was in it
      * @param removable what of it, besides steps, may be left out without making another test of it
+     * @param connections see {@link TestTrace#connections}
      */
-    record Run(TrialResult result, Course course, Set<Removable> removable) {
+    record Run(TrialResult result, Course course, Set<Removable> removable, String connections) {
         private static Run of(TrialResult result, Leader leader) {
             Set<Removable> removable = EnumSet.allOf(Removable.class);
             boolean isOver = result.cause().isPresent();
@@ -119,7 +120,7 @@ final class Trial {
             if (isOfMany || leader.thrown.isPresent() && leader.trace.isAboutClients()) {
                 removable.clear();
             }
-            return new Run(result, leader.course, removable);
+            return new Run(result, leader.course, removable, leader.trace.connections());
         }
     }
 
@@ -143,7 +144,8 @@ final class Trial {
                 ? new Run(
                         new ActorTrial(plan.test(), body, claims, seed).run(folder),
                         Course.NONE,
-                        Set.of())
+                        Set.of(),
+                        "")
                 : QuietLogs.ofClusters(() -> runClusters(seed, part, folder));
     }
 

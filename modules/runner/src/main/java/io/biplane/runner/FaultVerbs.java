@@ -13,6 +13,7 @@ import io.biplane.runner.step.CutLinks;
 import io.biplane.runner.step.LastCore;
 import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.timeline.ActorName;
+import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -105,6 +106,7 @@ final class FaultVerbs {
         table.add(ProcessVerb.CrashSqlServer.class, this::crashServers);
         table.add(ClientFault.PauseClients.class, this::pauseClients);
         table.add(ClientFault.ConnectionStorm.class, this::reconnectAll);
+        table.add(ApplicationFault.class, FaultVerbs::recordApplicationFault);
         table.add(ObjectStoreOutage.class, this::failObjectStore);
         table.add(MachineFault.ClockJump.class, this::jumpClock);
         table.add(MachineFault.ClockSkew.class, this::skewClock);
@@ -465,6 +467,14 @@ final class FaultVerbs {
         }
         world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
         world.loads().load(verb.load()).reconnect();
+        firing.progress().complete();
+    }
+
+    /** The test has injected it already. */
+    private static void recordApplicationFault(ApplicationFault verb, Firing firing) {
+        if (!verb.hasStruck()) {
+            firing.missed(StepOutcome.Ending.NO_EFFECT, verb.detail());
+        }
         firing.progress().complete();
     }
 

@@ -10,6 +10,7 @@ import io.biplane.runner.step.Starts;
 import io.biplane.runner.step.StepEffects;
 import io.biplane.runner.step.StepEffects.Miss;
 import io.biplane.runner.step.Waiting;
+import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -20,6 +21,7 @@ import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.testbed.border.Border;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -140,6 +142,8 @@ final class VerbExecutor {
             List<List<String>> all = new ArrayList<>(sides);
             if (verb instanceof ClientFault fault) {
                 all.add(List.of(Loads.hostOf(fault.load())));
+            } else if (verb instanceof ApplicationFault) {
+                all.add(List.of(Border.HOST));
             } else if (verb instanceof ProcessVerb.MoveNode move) {
                 all.add(List.of(move.to().toString()));
             } else if (verb instanceof NetworkFault.Partition partition) {
@@ -372,6 +376,9 @@ final class VerbExecutor {
     }
 
     private Optional<String> objection(Firing firing) {
+        if (firing.step().verb() instanceof ApplicationFault) {
+            return Optional.empty(); // it has happened already
+        }
         return guard.objection(
                 firing.step(),
                 effects.withoutClients(firing.sides()),

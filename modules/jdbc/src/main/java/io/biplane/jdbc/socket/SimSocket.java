@@ -1,5 +1,7 @@
 package io.biplane.jdbc.socket;
 
+import io.biplane.jdbc.tap.Tap;
+import io.biplane.jdbc.tap.Wire;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.sql.types.Bytes;
@@ -32,6 +34,7 @@ final class SimSocket extends Socket {
     private final Sockets sockets;
     private final long number;
     private final Queue<ByteBuffer> received = new ArrayDeque<>();
+    private final Tap tap;
     private final InputStream input = new Input();
     private final OutputStream output = new Output();
 
@@ -46,10 +49,11 @@ final class SimSocket extends Socket {
     private boolean isReset;
     private volatile boolean isClosed;
 
-    SimSocket(Sockets sockets, long number) throws SocketException {
+    SimSocket(Sockets sockets, long number, String port) throws SocketException {
         super((SocketImpl) null);
         this.sockets = sockets;
         this.number = number;
+        this.tap = sockets.taps().open(number, port, new Streams());
     }
 
     /**
@@ -74,6 +78,7 @@ final class SimSocket extends Socket {
 
     void hangUp() {
         isClosed = true;
+        tap.close();
         sockets.send(new BorderInput.HungUp(number));
     }
 
@@ -86,7 +91,6 @@ final class SimSocket extends Socket {
     }
 
     private int read(byte[] target, int offset, int length) throws IOException {
-        sockets.checkCaller();
         long timeout =
                 timeoutMillis == 0 ? Waits.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         if (!Waits.forNetwork(
@@ -117,11 +121,6 @@ final class SimSocket extends Socket {
     }
 
     private void write(byte[] source, int offset, int length) throws IOException {
-        if (length > 0 && source[offset] == TERMINATE && Turns.current() == null) {
-            // pgjdbc's cleaner closes a leaked connection whenever that is collected.
-            return;
-        }
-        sockets.checkCaller();
         int end = offset + length;
         for (int next = offset; next < end; ) {
             Waits.forNetwork(
@@ -220,6 +219,26 @@ final class SimSocket extends Socket {
         return "simulated connection " + number;
     }
 
+    private final class Streams implements Wire {
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            return SimSocket.this.read(target, offset, length);
+        }
+
+        @Override
+        public void write(byte[] source, int offset, int length) throws IOException {
+            SimSocket.this.write(source, offset, length);
+        }
+
+        @Override
+        public void reset() {
+            isClosedByPeer = true;
+            isReset = true;
+            received.clear();
+            sockets.send(new BorderInput.HungUp(number));
+        }
+    }
+
     private final class Input extends InputStream {
         @Override
         public int read() throws IOException {
@@ -230,7 +249,8 @@ final class SimSocket extends Socket {
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
             Objects.checkFromIndexSize(offset, length, target.length);
-            return length == 0 ? 0 : SimSocket.this.read(target, offset, length);
+            sockets.checkCaller();
+            return length == 0 ? 0 : tap.read(target, offset, length);
         }
 
         @Override
@@ -254,7 +274,12 @@ final class SimSocket extends Socket {
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
             Objects.checkFromIndexSize(offset, length, source.length);
-            SimSocket.this.write(source, offset, length);
+            if (length > 0 && source[offset] == TERMINATE && Turns.current() == null) {
+                // pgjdbc's cleaner closes a leaked connection whenever that is collected.
+                return;
+            }
+            sockets.checkCaller();
+            tap.write(source, offset, length);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.biplane.jdbc.socket;
 
+import io.biplane.jdbc.tap.Taps;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.sqlserver.port.ConnectionSecrets;
@@ -27,6 +28,7 @@ public final class Sockets {
     private final Simulation simulation;
     private final Listener listener;
     private final Map<Long, SimSocket> open = new TreeMap<>();
+    private final Taps taps;
     private long opened;
 
     /** Receives what a test's verdict depends on. */
@@ -42,6 +44,7 @@ public final class Sockets {
         this.turns = turns;
         this.simulation = simulation;
         this.listener = listener;
+        this.taps = new Taps(turns.time()::nowNanos);
     }
 
     /** Lets the threads of a run connect through a border, whose output this takes over. */
@@ -66,6 +69,11 @@ public final class Sockets {
         });
     }
 
+    /** The statements of the connections, and the faults that wait for them. */
+    public Taps taps() {
+        return taps;
+    }
+
     /** Closes the connections that the application has left open, as its process's end would. */
     public void closeAll() {
         List.copyOf(open.values()).forEach(SimSocket::hangUp);
@@ -73,7 +81,7 @@ public final class Sockets {
 
     SimSocket open(String port) throws SocketException {
         checkCaller();
-        SimSocket socket = new SimSocket(this, ++opened);
+        SimSocket socket = new SimSocket(this, ++opened, port);
         open.put(opened, socket);
         ConnectionSecrets secrets = new ConnectionSecrets(
                 (int) simulation.random("application.secrets").nextLong(),

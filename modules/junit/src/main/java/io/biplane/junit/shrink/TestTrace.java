@@ -34,6 +34,7 @@ public final class TestTrace {
     private final Set<String> givenUp = new TreeSet<>();
     private final Set<String> remarks = new TreeSet<>();
 
+    private String connections = "";
     private boolean isAboutClients;
     private boolean isCutShort;
     private boolean standsForLoad;
@@ -191,6 +192,16 @@ public final class TestTrace {
     /** Notes what explains an answer that the test was given, for the case that it fails. */
     public void remark(String line) {
         remarks.add(line);
+    }
+
+    /** Keeps the text on an application's faults and last statements, for a failure. */
+    public void noteConnections(String text) {
+        connections = text;
+    }
+
+    /** That text; empty for a test without an application. */
+    public String connections() {
+        return connections;
     }
 
     /** Each once, with a line break before it. */

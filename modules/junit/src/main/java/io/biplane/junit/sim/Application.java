@@ -50,6 +50,8 @@ final class Application implements VirtualTime, Sockets.Listener {
     private final Runnable followLogs = QuietLogs.follower();
     private final Turns turns;
     private final Sockets sockets;
+    private final ConnectionReport report;
+    private final ApplicationFaults faults;
     private final ExecutorService threads = newExecutor();
 
     private Application(RunningTest test) {
@@ -65,6 +67,8 @@ final class Application implements VirtualTime, Sockets.Listener {
         this.turns = new Turns(
                 this, simulation::random, Math.max(LIMIT_NANOS, run.scenario().horizonNanos()));
         this.sockets = Sockets.install(turns, simulation, border, this);
+        this.report = new ConnectionReport(test, sockets.taps());
+        this.faults = new ApplicationFaults(test, simulation, turns, sockets.taps(), report);
     }
 
     /** The virtual cluster whose health a cluster's load balancer checks. */
@@ -104,6 +108,10 @@ final class Application implements VirtualTime, Sockets.Listener {
         return test;
     }
 
+    ApplicationFaults faults() {
+        return faults;
+    }
+
     ExecutorService threads() {
         return threads;
     }
@@ -120,6 +128,8 @@ final class Application implements VirtualTime, Sockets.Listener {
         } finally {
             failures.addAll(turns.end());
         }
+        faults.end();
+        test.trace().noteConnections(report.text());
         sockets.closeAll();
         // A misuse or a thread's exception is often why the test itself has failed.
         thrown.ifPresent(failures::add);

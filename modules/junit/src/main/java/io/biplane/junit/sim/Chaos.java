@@ -55,6 +55,75 @@ public interface Chaos {
     }
 
     /**
+     * Lets a {@code COMMIT} of the application succeed, and resets its connection before the reply.
+     * pgjdbc throws 08006. If the chosen commit fails by itself, the next one is struck.
+     *
+     * <p>This fault and the next three need a test that takes a {@code DataSource} or
+     * {@link Database}. The call returns at once, and the fault strikes while the application runs.
+     * {@link Fault#heal} withdraws one that still waits.
+     *
+     * @param among the seed chooses one of this many coming commits, on any connection
+     */
+    Fault loseCommitReply(int among);
+
+    /** Loses the reply to the next {@code COMMIT} that succeeds. */
+    default Fault loseCommitReply() {
+        return loseCommitReply(1);
+    }
+
+    /**
+     * Fails a {@code COMMIT} of the application with 40001. The transaction is rolled back, and the
+     * connection stays usable.
+     *
+     * @param among the seed chooses one of this many coming commits, on any connection
+     */
+    Fault failCommit(int among);
+
+    /** Fails the next {@code COMMIT} with 40001. */
+    default Fault failCommit() {
+        return failCommit(1);
+    }
+
+    /**
+     * Resets a connection that is inside a transaction, before the server gets its next statement
+     * or its {@code COMMIT}. pgjdbc throws 08006, and the server rolls back.
+     *
+     * @param among the seed chooses one of this many coming statements inside transactions; a
+     *     transaction's first statement and its {@code ROLLBACK} do not count
+     */
+    Fault dropConnection(int among);
+
+    /** Resets the connection of the next statement inside a transaction. */
+    default Fault dropConnection() {
+        return dropConnection(1);
+    }
+
+    /**
+     * Drains the node of a connection that is open, unused and outside a transaction, as one in a
+     * pool is. The seed chooses the connection. {@link Fault#heal} restarts the node.
+     *
+     * @param among the seed lets fewer than this many commits pass first
+     */
+    Fault drainUnderIdleConnection(int among);
+
+    /** Drains the node of an idle connection as soon as there is one. */
+    default Fault drainUnderIdleConnection() {
+        return drainUnderIdleConnection(1);
+    }
+
+    /**
+     * Injects the one fault that the seed chooses: {@code oneOf(() -> chaos.failCommit(20), () ->
+     * chaos.kill("any_node"))}.
+     */
+    Fault oneOf(Choice... faults);
+
+    /** A fault for {@link #oneOf}. */
+    @FunctionalInterface
+    interface Choice {
+        Fault inject();
+    }
+
+    /**
      * Ends all faults, and starts what is down; what the test has drained, too, as
      * {@link Fault#heal} does.
      */

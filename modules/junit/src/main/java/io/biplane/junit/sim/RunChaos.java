@@ -1,8 +1,11 @@
 package io.biplane.junit.sim;
 
+import io.biplane.base.random.SimRandom;
+import io.biplane.jdbc.tap.ConnectionFault;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.node.drain.DrainOptions;
+import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.step.DisruptedNode;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.timeline.ProcessVerb;
@@ -35,7 +38,11 @@ final class RunChaos implements Chaos {
     @Override
     public Fault inject(String step) {
         RunningTest test = RunningTest.here();
-        String id = test.trace().nextStep();
+        return inject(test, test.trace().nextStep(), step);
+    }
+
+    /** @param excused endings of the step that do not fail a strict run */
+    static Fault inject(RunningTest test, String id, String step, StepOutcome.Ending... excused) {
         Optional<String> typed = test.trace().typed(id, step);
         if (healsWhatIsOmitted(test, step)) {
             return leftOut(test);
@@ -46,7 +53,7 @@ final class RunChaos implements Chaos {
         }
         TimelineStep read = read(test, id, typed.get());
         refuseWhatNobodyFeels(test, read);
-        List<Taken> down = takenBy(() -> begin(test, test.trace().begins(read)));
+        List<Taken> down = takenBy(() -> begin(test, test.trace().begins(read), excused));
         // Else the test would go on to judge a fault that has not begun.
         while (test.run().waitsForRole(id)) {
             down = takenBy(() -> test.runUntil(test.nowNanos() + RunClock.LOOK_NANOS));
@@ -57,6 +64,41 @@ final class RunChaos implements Chaos {
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
                 ? new Drained(read, window(read).isEmpty())
                 : new Lasting(read);
+    }
+
+    @Override
+    public Fault loseCommitReply(int among) {
+        return ApplicationFaults.here("loseCommitReply", among)
+                .atStatement(ConnectionFault.Kind.LOSE_COMMIT_REPLY, among);
+    }
+
+    @Override
+    public Fault failCommit(int among) {
+        return ApplicationFaults.here("failCommit", among)
+                .atStatement(ConnectionFault.Kind.FAIL_COMMIT, among);
+    }
+
+    @Override
+    public Fault dropConnection(int among) {
+        return ApplicationFaults.here("dropConnection", among)
+                .atStatement(ConnectionFault.Kind.DROP_CONNECTION, among);
+    }
+
+    @Override
+    public Fault drainUnderIdleConnection(int among) {
+        return ApplicationFaults.here("drainUnderIdleConnection", among)
+                .drainUnderIdleConnection(among);
+    }
+
+    @Override
+    public Fault oneOf(Choice... faults) {
+        if (faults.length == 0) {
+            throw RunningTest.mistake(new TestMistake("oneOf() has nothing to choose from: write"
+                    + " oneOf(() -> chaos.kill(\"n1\"), () -> chaos.pause(\"n1\"))"));
+        }
+        SimRandom random =
+                RunningTest.here().run().clusters().all().get(0).simulation().random("test.one-of");
+        return faults[random.nextInt(faults.length)].inject();
     }
 
     /** The nodes that go down while some time passes. */
@@ -82,7 +124,7 @@ final class RunChaos implements Chaos {
     }
 
     /** It takes the time that a step would, so that the others keep theirs. */
-    private static Fault leftOut(RunningTest test) {
+    static Fault leftOut(RunningTest test) {
         test.runUntil(test.run().nowNanos() + TestTrace.STEP_NANOS);
         return LeftOut.INSTANCE;
     }
@@ -99,6 +141,8 @@ final class RunChaos implements Chaos {
 
     @Override
     public void healAll() {
+        Optional.ofNullable(Application.current())
+                .ifPresent(application -> application.faults().withdrawAll());
         end("heal: {}");
         RunningTest test = RunningTest.here();
         List<TimelineStep> leaving = test.trace().begun().stream()
@@ -141,7 +185,7 @@ final class RunChaos implements Chaos {
         return RunningTest.read(() -> test.steps().read(id, test.nowNanos(), step));
     }
 
-    private static void begin(RunningTest test, TimelineStep read) {
+    private static void begin(RunningTest test, TimelineStep read, StepOutcome.Ending... excused) {
         long now = test.run().nowNanos();
         if (read.verb() instanceof Remedy.Heal heal && heal.stepId().isEmpty()) {
             test.trace().healsAll(test.run());
@@ -154,6 +198,7 @@ final class RunChaos implements Chaos {
                         read.verb(),
                         read.forNanos(),
                         read.position()));
+        Stream.of(excused).forEach(ending -> test.run().excuse(read.id(), ending));
         test.runUntil(now + TestTrace.STEP_NANOS);
     }
 

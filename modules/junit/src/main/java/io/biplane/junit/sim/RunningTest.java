@@ -234,6 +234,10 @@ public final class RunningTest {
         }
     }
 
+    boolean hasCrashed() {
+        return crash.isPresent();
+    }
+
     /** What the test does to its run. */
     TestTrace trace() {
         return trace;

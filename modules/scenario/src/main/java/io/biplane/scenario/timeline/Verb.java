@@ -18,6 +18,7 @@ public sealed interface Verb
                 MachineFault,
                 NetworkFault,
                 ClientFault,
+                ApplicationFault,
                 ObjectStoreOutage,
                 Remedy,
                 MarkVerb {

@@ -22,9 +22,6 @@ import java.util.TreeMap;
  * by the client's side's number and by the number that cancels their statements.
  */
 public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
-    /** Process ids hold the node above the connection's number. Our choice: 2,047 nodes. */
-    private static final int CONNECTION_BITS = 20;
-
     private final Setup setup;
     private final TreeMap<Long, Open> connections = new TreeMap<>();
     private final TreeMap<Integer, Open> byProcessId = new TreeMap<>();
@@ -87,8 +84,8 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
         int node = setup.nodes().self().value();
         int processId;
         do {
-            lastNumber = (lastNumber + 1) % (1 << CONNECTION_BITS);
-            processId = node << CONNECTION_BITS | lastNumber;
+            lastNumber = (lastNumber + 1) % (1 << CancelKey.CONNECTION_BITS);
+            processId = node << CancelKey.CONNECTION_BITS | lastNumber;
         } while (byProcessId.containsKey(processId));
         return processId;
     }
@@ -109,7 +106,7 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
 
     /** A wrong key is met with silence. */
     private void cancel(CancelKey key) {
-        NodeId node = new NodeId(Math.max(1, key.processId() >>> CONNECTION_BITS));
+        NodeId node = key.node();
         if (!node.equals(setup.nodes().self())) {
             setup.nodes()
                     .send(

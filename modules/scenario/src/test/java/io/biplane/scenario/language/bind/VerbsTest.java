@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
+import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -66,7 +67,10 @@ class VerbsTest {
     }
 
     private static List<Class<?>> verbs() {
-        return records(Verb.class).toList();
+        // Only tests make this one.
+        return records(Verb.class)
+                .filter(verb -> verb != ApplicationFault.class)
+                .toList();
     }
 
     /** The records of a sealed type, however deep. */

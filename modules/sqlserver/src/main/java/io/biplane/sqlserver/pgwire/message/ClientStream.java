@@ -76,14 +76,24 @@ public final class ClientStream {
 
     /** The next message, if it is there as a whole. */
     public Optional<Frame> next() {
+        if (isHeaderThere() && !FrontendDecoder.isType(nextType())) {
+            throw new SqlException(
+                    SqlState.PROTOCOL_VIOLATION, "invalid frontend message type " + nextType());
+        }
+        return nextOfAnyType();
+    }
+
+    /** A copy of the bytes that no message was made of yet. */
+    public byte[] waiting() {
+        return Arrays.copyOfRange(waiting.array(), waiting.position(), waiting.limit());
+    }
+
+    /** Like {@link #next}, but also for a server's messages, which have the same framing. */
+    public Optional<Frame> nextOfAnyType() {
         if (!isHeaderThere()) {
             return Optional.empty();
         }
         int type = nextType();
-        if (!FrontendDecoder.isType(type)) {
-            throw new SqlException(
-                    SqlState.PROTOCOL_VIOLATION, "invalid frontend message type " + type);
-        }
         int length = nextLength();
         if (length < Integer.BYTES || length > LENGTH_MAX) {
             throw new SqlException(SqlState.PROTOCOL_VIOLATION, "invalid message length");
