@@ -19,7 +19,7 @@ load:
 
 timeline:
   - { at: 2s, id: index, sql: { statement: "CREATE INDEX by_v ON kv (v)", virtual_cluster: main } }
-  - { at: 2300ms..2700ms, id: first, kill: coordinator(schema-change), for: 500ms..1s }
+  - { at: 2100ms..2500ms, id: first, kill: coordinator(schema-change), for: 500ms..1s }
   - { after: first, id: column, sql: { statement: "ALTER TABLE kv ADD COLUMN IF NOT EXISTS c INT8 NOT NULL DEFAULT 7", virtual_cluster: main } }
   - { after: first, wait: 500ms..3s, id: second, kill: any_node, for: 500ms..1s }
   # A statement whose node has died may not have been stored, so it is sent again.

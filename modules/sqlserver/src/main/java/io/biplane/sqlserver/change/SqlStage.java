@@ -43,6 +43,11 @@ public enum SqlStage implements Stage {
     WAIT_FOR_DESCRIPTOR_LEASE,
     /** It waits for no node any more; about its own. */
     COORDINATED,
+    /**
+     * It waits for the job of a schema change, its own or an earlier one; about the virtual
+     * cluster.
+     */
+    WAIT_FOR_SCHEMA_CHANGE,
     /** It was planned afresh; about the virtual cluster. */
     PLANNED,
     /** Its result is on its way to the client; about the virtual cluster. */

@@ -35,8 +35,15 @@ public final class Jobs {
 
     private final ControlContext context;
     private final JobTable table;
+    private final Runnable onWait;
 
     public Jobs(ControlContext context) {
+        this(context, () -> {});
+    }
+
+    /** @param onWait is run before each pause of a statement that waits for a job */
+    Jobs(ControlContext context, Runnable onWait) {
+        this.onWait = onWait;
         this.context = context;
         this.table = new JobTable(context.server().tenant());
     }
@@ -161,9 +168,13 @@ public final class Jobs {
                         : Promise.failed(error))
                 .flatMap(job -> job.isPresent() && isWanted.test(job.get().status())
                         ? Promise.ready(job.get())
-                        : context.timers()
-                                .sleep(pollDelay(sinceNanos))
+                        : pause(pollDelay(sinceNanos))
                                 .flatMap(woken -> poll(id, isWanted, sinceNanos)));
+    }
+
+    Promise<Boolean> pause(Duration delay) {
+        onWait.run();
+        return context.timers().sleep(delay);
     }
 
     private Duration pollDelay(long sinceNanos) {

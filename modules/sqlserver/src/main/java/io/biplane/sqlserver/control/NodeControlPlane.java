@@ -42,17 +42,21 @@ public final class NodeControlPlane
     private final ControlContext context;
     private final Supplier<Promise<Long>> userCheck;
     private final Function<ControlContext, RecoveryPort> recovery;
+    private final Runnable onSchemaWait;
 
     /**
      * The handle of the session that the context belongs to.
      *
      * @param userCheck implements {@link #checkUser}
      * @param recovery implements {@link #recovery}
+     * @param onSchemaWait is run whenever a statement pauses for a schema change
      */
     public NodeControlPlane(
             ControlContext context,
             Supplier<Promise<Long>> userCheck,
-            Function<ControlContext, RecoveryPort> recovery) {
+            Function<ControlContext, RecoveryPort> recovery,
+            Runnable onSchemaWait) {
+        this.onSchemaWait = onSchemaWait;
         this.recovery = recovery;
         this.userCheck = userCheck;
         this.context = context;
@@ -130,7 +134,7 @@ public final class NodeControlPlane
 
     @Override
     public Optional<SchemaJobs> schemaJobs() {
-        return Optional.of(new SchemaChangeJobs(context));
+        return Optional.of(new SchemaChangeJobs(context, onSchemaWait));
     }
 
     @Override

@@ -55,9 +55,10 @@ public final class SchemaChangeJobs implements SchemaJobs {
     private final ControlContext context;
     private final Jobs jobs;
 
-    public SchemaChangeJobs(ControlContext context) {
+    /** @param onWait is run before each pause of a waiting statement */
+    public SchemaChangeJobs(ControlContext context, Runnable onWait) {
         this.context = context;
-        this.jobs = new Jobs(context);
+        this.jobs = new Jobs(context, onWait);
     }
 
     @Override
@@ -85,11 +86,10 @@ public final class SchemaChangeJobs implements SchemaJobs {
     @Override
     public Promise<Boolean> waitBehind(long id) {
         return Transactions.run(context.kv(), transaction -> jobs.table().find(transaction, id))
-                .flatMap(job -> context.timers()
-                        .sleep(
-                                job.filter(found -> found.status().isActive()).isPresent()
-                                        ? QUEUE_POLL
-                                        : PAUSED_POLL));
+                .flatMap(job -> jobs.pause(
+                        job.filter(found -> found.status().isActive()).isPresent()
+                                ? QUEUE_POLL
+                                : PAUSED_POLL));
     }
 
     /**

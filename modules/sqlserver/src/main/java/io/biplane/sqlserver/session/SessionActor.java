@@ -134,8 +134,15 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         ControlContext control =
                 ControlContext.of(client.user(), kv, coordinator, setup.server(), sleeps);
         this.turns = new SessionTurns(services(), setup.costs(), context.getSelf(), sleeps);
-        NodeControlPlane plane =
-                new NodeControlPlane(control, () -> client.userCheck().apply(kv), setup.recovery());
+        NodeControlPlane plane = new NodeControlPlane(
+                control,
+                () -> client.userCheck().apply(kv),
+                setup.recovery(),
+                () -> latest.ifPresent(statement -> services()
+                        .reached(
+                                SqlStage.WAIT_FOR_SCHEMA_CHANGE,
+                                statement,
+                                setup.server().name())));
         this.session =
                 setup.sql().openSession(client.user(), new SessionPorts(kv, flows, plane, turns));
         this.protocol = new ProtocolSession(session);

@@ -171,7 +171,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         ControlContext own =
                 ControlContext.of(ControlContext.NODE_USER, kv, coordinator, state, sleeps);
         this.instances = new InstancesPoll(tenant.id());
-        this.orphans = new OrphanedChanges(new SchemaChangeJobs(own));
+        this.orphans = new OrphanedChanges(new SchemaChangeJobs(own, () -> {}));
         this.jobs = new JobRegistry(
                 context,
                 own,

@@ -60,7 +60,8 @@ class ReadsBehindCommitsTest {
                             .boot(services -> Behaviors.empty()))),
                     new Timers((id, delay) -> {})),
             () -> Promise.ready(0L),
-            null);
+            null,
+            () -> {});
 
     private final List<Key> stored = new ArrayList<>();
     private boolean isReadable = true;

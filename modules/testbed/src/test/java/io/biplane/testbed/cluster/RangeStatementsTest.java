@@ -191,7 +191,6 @@ class RangeStatementsTest {
                 ALTER TABLE nope SPLIT AT VALUES (1)       => 42P01
                 ALTER INDEX t@nope SPLIT AT VALUES (1)     => 42704 index "nope" does not exist
                 ALTER TABLE pg_class SPLIT AT VALUES (1)   => 42809
-                ALTER TABLE t ADD COLUMN split INT8        => 0A000 ALTER TABLE is not supported
                 SHOW RANGES FROM DATABASE nope             => 3D000
                 SHOW RANGES FROM TABLE t WITH KEYS         => 42601 syntax error at or near "KEYS"
                 """;
