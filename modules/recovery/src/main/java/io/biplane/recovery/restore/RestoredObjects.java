@@ -1,8 +1,8 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;

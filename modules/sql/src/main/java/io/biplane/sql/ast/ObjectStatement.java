@@ -2,7 +2,6 @@ package io.biplane.sql.ast;
 
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
-import io.biplane.sql.catalog.ObjectType;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,9 +1,9 @@
 package io.biplane.sql.bind;
 
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;

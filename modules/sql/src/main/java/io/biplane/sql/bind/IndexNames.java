@@ -1,13 +1,13 @@
 package io.biplane.sql.bind;
 
 import io.biplane.base.key.Key;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;

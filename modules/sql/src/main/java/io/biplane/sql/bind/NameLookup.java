@@ -1,11 +1,11 @@
 package io.biplane.sql.bind;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -13,7 +13,7 @@ import io.biplane.sql.catalog.ViewDefinition;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.pgcatalog.CatalogTables;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.typing.UserTypes;
 
 import org.jspecify.annotations.NullMarked;
@@ -136,7 +136,7 @@ final class NameLookup implements UserTypes {
     }
 
     @Override
-    public Optional<EnumKind> find(String name) {
+    public Optional<EnumType> find(String name) {
         List<String> parts = List.of(name.split("\\.", 2));
         Optional<TableDescriptor> type = (isInView()
                         ? source(parts).flatMap(source -> catalog.table(source.id()))

@@ -1,10 +1,10 @@
 package io.biplane.sql.bind;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;

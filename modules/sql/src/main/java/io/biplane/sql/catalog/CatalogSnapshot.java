@@ -1,5 +1,7 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.sql.ast.ObjectType;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

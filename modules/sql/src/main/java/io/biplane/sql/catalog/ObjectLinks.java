@@ -1,8 +1,10 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -27,7 +29,7 @@ public final class ObjectLinks {
                 sql -> SequenceNames.in(sql).forEach(name -> catalog.table(name).ifPresent(add));
         catalog.schema(object.databaseId(), object.info().schema()).ifPresent(add);
         for (ColumnDescriptor column : object.columns()) {
-            EnumKind.within(column.type().kind())
+            EnumType.within(column.type().kind())
                     .flatMap(kind -> catalog.table(kind.id()))
                     .ifPresent(add);
             column.defaultSql().ifPresent(addCalled);
@@ -75,7 +77,7 @@ public final class ObjectLinks {
 
     /** {@code object} with each enum among its column types replaced. */
     public static TableDescriptor withTypes(
-            TableDescriptor object, UnaryOperator<EnumKind> change) {
+            TableDescriptor object, UnaryOperator<EnumType> change) {
         return object.toBuilder()
                 .columns(object.columns().stream()
                         .map(column -> withType(column, change))
@@ -84,18 +86,18 @@ public final class ObjectLinks {
     }
 
     private static ColumnDescriptor withType(
-            ColumnDescriptor column, UnaryOperator<EnumKind> change) {
+            ColumnDescriptor column, UnaryOperator<EnumType> change) {
         Kind old = column.type().kind();
-        return EnumKind.within(old)
+        return EnumType.within(old)
                 .map(change)
                 .map(kind -> column.withType(
-                        SqlType.of(old.element().isPresent() ? kind.array() : kind)))
+                        SqlType.of(old.element().isPresent() ? Types.arrayOf(kind) : kind.kind())))
                 .orElse(column);
     }
 
     /** The enum that a descriptor of {@link ObjectType#TYPE} defines. */
-    public static EnumKind enumOf(TableDescriptor type) {
-        return (EnumKind) type.column(0).type().kind();
+    public static EnumType enumOf(TableDescriptor type) {
+        return EnumType.within(type.column(0).type().kind()).orElseThrow();
     }
 
     /** Whether {@code object} is the sequence of an identity column. */

@@ -1,6 +1,6 @@
 package io.biplane.sql.catalog;
 
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -85,7 +85,7 @@ public final class SequenceNames {
 
     private static String literal(List<String> parts) {
         return "'"
-                + String.join(".", parts.stream().map(EnumKind::quoted).toList())
+                + String.join(".", parts.stream().map(EnumType::quoted).toList())
                         .replace("'", "''") + "'";
     }
 

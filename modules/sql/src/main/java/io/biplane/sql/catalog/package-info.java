@@ -6,8 +6,8 @@
  * {@code io.biplane.sql.ddl}.
  *
  * <p>Sequences, views, enums and schemas have table descriptors too
- * ({@link io.biplane.sql.catalog.ObjectType}), so ids, leases, privileges, backup and replication
- * treat them as they treat tables.
+ * ({@link io.biplane.sql.ast.ObjectType}), so ids, leases, privileges, backup and replication treat
+ * them as they treat tables.
  *
  * <p>Invariants: a descriptor never changes, a schema change makes a new version or a new id; ids
  * are never used again; every table has a primary key (a hidden {@code rowid} if none was written).

@@ -1,9 +1,9 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.Unsupported;

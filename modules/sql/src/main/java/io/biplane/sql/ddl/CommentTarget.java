@@ -1,6 +1,7 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.TableChange;
@@ -10,7 +11,6 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;

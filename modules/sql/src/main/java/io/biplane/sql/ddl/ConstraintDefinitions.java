@@ -1,6 +1,7 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.bind.CheckExpressions;
 import io.biplane.sql.bind.TableNames;
@@ -8,7 +9,6 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraint;
 import io.biplane.sql.catalog.IndexDescriptor;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;

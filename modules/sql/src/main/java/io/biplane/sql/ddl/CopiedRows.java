@@ -1,9 +1,9 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;

@@ -1,17 +1,17 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.ObjectInfo;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.enums.EnumValue;
 import io.biplane.sql.types.registry.Types;
 
@@ -47,8 +47,8 @@ final class EnumStatements {
         create.labels().forEach(label -> add(values, new EnumValue(values.size() + 1, label)));
         return edit.place(ObjectType.TYPE, create)
                 .then(place -> place.ifPresent(free -> {
-                    SqlType type =
-                            SqlType.of(new EnumKind(free.id(), free.name().schema(), name, values));
+                    SqlType type = SqlType.of(
+                            new EnumType(free.id(), free.name().schema(), name, values).kind());
                     edit.create(
                             free,
                             free.describing(
@@ -63,19 +63,19 @@ final class EnumStatements {
      */
     void addValue(ObjectStatement.AddValue add) {
         TableDescriptor type = edit.get(ObjectType.TYPE, add.name());
-        EnumKind old = ObjectLinks.enumOf(type);
+        EnumType old = ObjectLinks.enumOf(type);
         if (add.isIfNotExists() && old.value(add.label()).isPresent()) {
             return;
         }
         List<EnumValue> values = new ArrayList<>(old.values());
         add(values, new EnumValue(order(old, add), add.label()));
-        EnumKind next = old.with(old.id(), values);
+        EnumType next = old.with(old.id(), values);
         Stream.concat(Stream.of(type), ObjectLinks.dependents(edit.catalog(), type).stream())
-                .forEach(object -> edit.change(
-                        ObjectLinks.withTypes(object, kind -> kind.equals(old) ? next : kind)));
+                .forEach(object -> edit.change(ObjectLinks.withTypes(
+                        object, kind -> kind.id() == old.id() ? next : kind)));
     }
 
-    private static double order(EnumKind kind, ObjectStatement.AddValue add) {
+    private static double order(EnumType kind, ObjectStatement.AddValue add) {
         List<EnumValue> values = kind.values();
         if (add.neighbor().isEmpty()) {
             return values.isEmpty() ? 1 : values.get(values.size() - 1).order() + 1;

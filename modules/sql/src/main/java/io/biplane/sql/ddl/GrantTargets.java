@@ -1,13 +1,13 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;

@@ -1,10 +1,10 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.ObjectInfo;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;

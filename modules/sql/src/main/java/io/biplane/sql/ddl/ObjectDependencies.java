@@ -1,11 +1,11 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.bind.Views;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SequenceDefinition;
 import io.biplane.sql.catalog.SequenceNames;

@@ -2,6 +2,7 @@ package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.bind.TableNames;
@@ -10,7 +11,6 @@ import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.SequenceDefinition;
 import io.biplane.sql.catalog.SequenceNames;
@@ -18,11 +18,11 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.catalog.ViewDefinition;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.pgcatalog.CatalogTables;
-import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -68,8 +68,9 @@ final class ObjectListing {
             }
             case ENUMS -> {
                 for (TableDescriptor type : catalog.objects(database.id(), ObjectType.TYPE)) {
-                    EnumKind kind = ObjectLinks.enumOf(type);
-                    String labels = kind.array().format(new SqlArray(List.copyOf(kind.values())));
+                    EnumType kind = ObjectLinks.enumOf(type);
+                    String labels =
+                            Types.arrayOf(kind).format(new SqlArray(List.copyOf(kind.values())));
                     rows.add(new Object[] {
                         kind.schema(), type.name(), labels, type.acl().owner()
                     });
@@ -112,7 +113,10 @@ final class ObjectListing {
     private static String sequence(
             TableDescriptor object, SequenceDefinition sequence, CatalogSnapshot catalog) {
         return "CREATE SEQUENCE " + name(object)
-                + (sequence.type() == Kind.INT8 ? "" : " AS " + sequence.type()) + " "
+                + (sequence.type().equals(SequenceOptions.USUAL_TYPE)
+                        ? ""
+                        : " AS " + sequence.type())
+                + " "
                 + options(sequence)
                 + sequence.owner()
                         .flatMap(owner -> catalog.table(owner.table())

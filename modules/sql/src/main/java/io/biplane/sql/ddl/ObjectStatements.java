@@ -2,12 +2,12 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.ObjectInfo;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;

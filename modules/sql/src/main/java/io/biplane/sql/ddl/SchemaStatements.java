@@ -2,6 +2,7 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
@@ -10,7 +11,6 @@ import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.ObjectInfo;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;

@@ -18,6 +18,9 @@ import java.util.Optional;
 /** The options of one CREATE or ALTER SEQUENCE. Source: PostgreSQL 15 manual, CREATE SEQUENCE. */
 @NullMarked
 final class SequenceOptions {
+    /** That of a sequence without AS. */
+    static final Kind USUAL_TYPE = Kind.INT8;
+
     private final EnumMap<Word, ObjectStatement.Numeric> numbers = new EnumMap<>(Word.class);
     private Optional<ObjectStatement.OfType> type = Optional.empty();
     private Optional<ObjectStatement.OwnedBy> owner = Optional.empty();

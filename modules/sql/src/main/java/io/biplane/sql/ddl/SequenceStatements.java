@@ -1,10 +1,10 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.ObjectInfo;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SequenceDefinition;
 import io.biplane.sql.catalog.SequenceState;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -12,7 +12,6 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.Promise;
-import io.biplane.sql.types.Kind;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -30,7 +29,7 @@ final class SequenceStatements {
 
     Promise<?> create(ObjectStatement.CreateSequence create) {
         SequenceOptions options = new SequenceOptions(create.options());
-        SequenceDefinition definition = options.define(Kind.INT8);
+        SequenceDefinition definition = options.define(SequenceOptions.USUAL_TYPE);
         return edit.place(ObjectType.SEQUENCE, create)
                 .then(place -> place.ifPresent(free -> create(
                         free,

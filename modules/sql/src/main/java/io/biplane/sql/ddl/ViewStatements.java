@@ -1,13 +1,13 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.bind.Views;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.ObjectInfo;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.catalog.ViewDefinition;
 import io.biplane.sql.error.SqlException;

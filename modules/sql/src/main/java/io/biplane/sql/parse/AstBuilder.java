@@ -8,7 +8,7 @@ import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 
@@ -236,7 +236,7 @@ final class AstBuilder {
         String text = ControlBuilder.settingText(part);
         boolean isPath = part.string() != null
                 && (text.isEmpty() || text.contains(",") || text.contains("\""));
-        return variable.text().equals("search_path") && !isPath ? EnumKind.quoted(text) : text;
+        return variable.text().equals("search_path") && !isPath ? EnumType.quoted(text) : text;
     }
 
     private static Name variable(BiplaneSqlParser.SessionSettingContext context) {

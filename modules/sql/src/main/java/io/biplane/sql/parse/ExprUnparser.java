@@ -41,8 +41,10 @@ final class ExprUnparser {
         return Collections.unmodifiableSortedSet(words);
     }
 
+    /** {@code constraints} is a field of zones, which users know without quotes. */
     static boolean isPlainName(String name) {
-        return name.matches("[a-z_][a-z_0-9$]*") && !KEYWORDS.contains(name);
+        return name.matches("[a-z_][a-z_0-9$]*")
+                && (!KEYWORDS.contains(name) || name.equals("constraints"));
     }
 
     static String quoted(String value) {

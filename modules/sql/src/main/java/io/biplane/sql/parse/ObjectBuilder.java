@@ -2,9 +2,9 @@ package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectStatement.Word;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.types.Kind;
 

@@ -6,7 +6,7 @@ import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.scalar.PostgresKeywords;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class Definitions {
                 .append(
                         isPretty && relation.schema().equals(Relations.PUBLIC)
                                 ? ""
-                                : EnumKind.quoted(relation.schema()) + ".")
+                                : EnumType.quoted(relation.schema()) + ".")
                 .append(PostgresKeywords.quoted(table.name()))
                 .append(" USING btree (");
         List<String> key = new ArrayList<>();

@@ -1,15 +1,15 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SequenceDefinition;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.PostgresKeywords;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -132,7 +132,7 @@ final class ObjectRows {
                         catalog.snapshot(), table, table.column(ordinal).id())
                 .stream()
                 .findFirst()
-                .map(sequence -> EnumKind.quoted(sequence.info().schema()) + "."
+                .map(sequence -> EnumType.quoted(sequence.info().schema()) + "."
                         + PostgresKeywords.quoted(sequence.name()));
     }
 
@@ -157,11 +157,11 @@ final class ObjectRows {
     static void enumValues(SystemCatalog catalog, RowWriter out) {
         out.columns("oid", "enumtypid", "enumsortorder", "enumlabel");
         for (TableDescriptor type : catalog.objects(ObjectType.TYPE)) {
-            EnumKind kind = ObjectLinks.enumOf(type);
+            EnumType kind = ObjectLinks.enumOf(type);
             kind.values()
                     .forEach(value -> out.row(
                             ObjectIds.named(type.id() + ":" + value.label()),
-                            kind.oid(),
+                            ObjectIds.table(type.id()),
                             value.order(),
                             value.label()));
         }

@@ -1,9 +1,9 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.IndexDescriptor;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;

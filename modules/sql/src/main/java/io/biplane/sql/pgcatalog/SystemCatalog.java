@@ -1,16 +1,16 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.PostgresKeywords;
 import io.biplane.sql.types.Kind;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.CatalogNames;
 
@@ -267,13 +267,13 @@ public final class SystemCatalog implements CatalogNames {
                 ? Types.withOid((int) oid)
                 : objects(ObjectType.TYPE).stream()
                         .map(ObjectLinks::enumOf)
-                        .flatMap(kind -> Stream.of(kind, kind.array()))
+                        .flatMap(kind -> Stream.of(kind.kind(), Types.arrayOf(kind)))
                         .filter(kind -> kind.oid() == oid)
                         .findFirst();
     }
 
     /** The enum that SQL calls {@code name}. */
-    Optional<EnumKind> enumNamed(String name) {
+    Optional<EnumType> enumNamed(String name) {
         List<String> parts = SearchPath.identifiers(name);
         List<String> schemas =
                 parts.size() > 1 ? List.of(parts.get(parts.size() - 2)) : searchPath(false);
@@ -326,8 +326,8 @@ public final class SystemCatalog implements CatalogNames {
             case "regrole" -> role(last).map(SqlRole::oid);
             case "regoperator" -> TypeRows.operator(name);
             case "regtype" ->
-                enumNamed(name.replaceFirst("\\[]$", ""))
-                        .map(kind -> (long) (name.endsWith("[]") ? kind.arrayOid() : kind.oid()));
+                enumNamed(name.replaceFirst("\\[]$", "")).map(EnumType::kind).map(kind ->
+                        (long) (name.endsWith("[]") ? kind.arrayOid() : kind.oid()));
             case "regprocedure" ->
                 Procedure.all().stream()
                         .filter(procedure -> procedure.signature().equals(name))
@@ -378,6 +378,6 @@ public final class SystemCatalog implements CatalogNames {
 
     private String text(Relation relation) {
         String name = PostgresKeywords.quoted(relation.name());
-        return isVisible(relation) ? name : EnumKind.quoted(relation.schema()) + "." + name;
+        return isVisible(relation) ? name : EnumType.quoted(relation.schema()) + "." + name;
     }
 }

@@ -10,7 +10,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.array.SqlArray;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.ClientEncoding;
 
@@ -234,8 +234,8 @@ final class SystemFunctions {
         BODIES.put(
                 "pg_type_is_visible",
                 (c, a) -> orNull(c.kind((Long) a[0])
-                        .map(type -> EnumKind.within(type)
-                                .map(kind -> c.enumNamed(EnumKind.quoted(kind.sqlName()))
+                        .map(type -> EnumType.within(type)
+                                .map(kind -> c.enumNamed(EnumType.quoted(kind.name()))
                                         .equals(Optional.of(kind)))
                                 .orElse(true))));
         BODIES.put(

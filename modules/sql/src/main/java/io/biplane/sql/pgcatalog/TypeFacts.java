@@ -2,7 +2,7 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.Collection;
@@ -40,21 +40,21 @@ final class TypeFacts {
     }
 
     static TypeFacts of(Kind kind) {
-        return EnumKind.within(kind)
+        return EnumType.within(kind)
                 .map(defined -> ofEnum(kind, defined))
                 .orElseGet(() -> BY_OID.get((long) kind.oid()));
     }
 
     /** @param kind the enum, or an array of it */
-    private static TypeFacts ofEnum(Kind kind, EnumKind defined) {
+    private static TypeFacts ofEnum(Kind kind, EnumType defined) {
         boolean isArray = kind.element().isPresent();
         String rest = isArray
-                ? " -1 f A f " + defined.oid()
+                ? " -1 f A f " + defined.kind().oid()
                         + " 0 array_in/750 array_out/751 array_recv/2400 array_send/2401 -/0 -/0 i x"
-                : " 4 t E f 0 " + defined.arrayOid()
+                : " 4 t E f 0 " + kind.arrayOid()
                         + " enum_in/3506 enum_out/3507 enum_recv/3532 enum_send/3533 -/0 -/0 i p";
         String[] words = (kind.oid() + " name" + rest + " 0 - - - - -").split(" ");
-        words[1] = (isArray ? "_" : "") + defined.sqlName();
+        words[1] = (isArray ? "_" : "") + defined.name();
         return new TypeFacts(words, defined.schema());
     }
 

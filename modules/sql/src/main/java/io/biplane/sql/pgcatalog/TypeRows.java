@@ -1,12 +1,12 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.List;
@@ -51,8 +51,8 @@ final class TypeRows {
                 "typcollation");
         TypeFacts.all().forEach(type -> type(type, ObjectIds.ROOT, out));
         for (TableDescriptor defined : catalog.objects(ObjectType.TYPE)) {
-            EnumKind kind = ObjectLinks.enumOf(defined);
-            Stream.of(kind, kind.array())
+            EnumType kind = ObjectLinks.enumOf(defined);
+            Stream.of(kind.kind(), Types.arrayOf(kind))
                     .forEach(one ->
                             type(TypeFacts.of(one), SqlRole.oidOf(defined.acl().owner()), out));
         }

@@ -1,9 +1,9 @@
 package io.biplane.sql.session;
 
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.ObjectType;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.SequenceDefinition;
 import io.biplane.sql.catalog.SequenceState;

@@ -6,6 +6,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.List;
@@ -48,7 +49,7 @@ public final class TypeNames {
         }
         Kind kind = Types.named(name.name())
                 .filter(known -> known != Kind.UNKNOWN)
-                .or(() -> userTypes.find(name.name()))
+                .or(() -> userTypes.find(name.name()).map(EnumType::kind))
                 .orElseThrow(() -> unknown(name));
         Kind whole = name.isArray() ? Types.arrayOf(kind).orElseThrow(() -> unknown(name)) : kind;
         if (name.arguments().isEmpty()) {

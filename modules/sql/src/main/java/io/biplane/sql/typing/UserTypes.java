@@ -1,7 +1,7 @@
 package io.biplane.sql.typing;
 
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -15,7 +15,7 @@ public interface UserTypes {
     UserTypes NONE = name -> Optional.empty();
 
     /** @param name of the type, after that of its schema and a dot if that was written */
-    Optional<EnumKind> find(String name);
+    Optional<EnumType> find(String name);
 
     /**
      * The enums among some types. Stored expressions are bound without a catalog, and can name the
@@ -23,9 +23,9 @@ public interface UserTypes {
      */
     static UserTypes among(List<SqlType> types) {
         return name -> types.stream()
-                .flatMap(type -> EnumKind.within(type.kind()).stream())
-                .filter(kind -> name.equals(kind.sqlName())
-                        || name.equals(kind.schema() + "." + kind.sqlName()))
+                .flatMap(type -> EnumType.within(type.kind()).stream())
+                .filter(kind ->
+                        name.equals(kind.name()) || name.equals(kind.schema() + "." + kind.name()))
                 .findFirst();
     }
 }

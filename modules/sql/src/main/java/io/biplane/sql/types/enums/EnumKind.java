@@ -6,89 +6,49 @@ import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.KeyWriter;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.array.ArrayKind;
 import io.biplane.sql.types.style.Utf8;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One version of an enum. All versions of an enum are equal. */
-public final class EnumKind extends Kind {
+/** The kind of one version of an enum. */
+final class EnumKind extends Kind {
     /** Above the oids of tables and below those of databases. */
     private static final int FIRST_ARRAY_OID = 500_000_000;
 
-    private final long id;
-    private final String schema;
-    private final List<EnumValue> values;
+    private final EnumType definition;
     private final TreeMap<String, EnumValue> byLabel = new TreeMap<>();
 
-    /** @param id of its descriptor */
-    public EnumKind(long id, String schema, String name, List<EnumValue> values) {
+    EnumKind(EnumType definition) {
         super(
                 new Entry(
-                        name, FIRST_USER_OID + (int) id, FIRST_ARRAY_OID + (int) id, Category.USER),
+                        definition.name(),
+                        FIRST_USER_OID + (int) definition.id(),
+                        FIRST_ARRAY_OID + (int) definition.id(),
+                        Category.USER),
                 EnumValue.class);
-        this.id = id;
-        this.schema = schema;
-        this.values = values.stream()
-                .sorted(Comparator.comparingDouble(EnumValue::order))
-                .toList();
-        values.forEach(value -> byLabel.put(value.label(), value));
+        this.definition = definition;
+        definition.values().forEach(value -> byLabel.put(value.label(), value));
     }
 
-    /** The enum that {@code kind} is, or is an array of. */
-    public static Optional<EnumKind> within(Kind kind) {
-        return kind.element().orElse(kind) instanceof EnumKind found
-                ? Optional.of(found)
-                : Optional.empty();
-    }
-
-    /** A name in quotes, unless it is a word in lower case. */
-    public static String quoted(String name) {
-        return name.matches("[a-z_][a-z_0-9$]*") ? name : '"' + name.replace("\"", "\"\"") + '"';
-    }
-
-    public long id() {
-        return id;
-    }
-
-    public String schema() {
-        return schema;
-    }
-
-    /** In their order. */
-    public List<EnumValue> values() {
-        return values;
-    }
-
-    public Optional<EnumValue> value(String label) {
-        return Optional.ofNullable(byLabel.get(label));
-    }
-
-    public Kind array() {
-        return new ArrayKind(this);
-    }
-
-    public EnumKind with(long newId, List<EnumValue> newValues) {
-        return new EnumKind(newId, schema, sqlName(), newValues);
+    EnumType definition() {
+        return definition;
     }
 
     @Override
     public String standardName() {
-        return schema.equals("public") ? quoted(sqlName()) : describe(0, 0);
+        return definition.schema().equals("public") ? EnumType.quoted(sqlName()) : describe(0, 0);
     }
 
     @Override
     public String describe(int width, int scale) {
-        return quoted(schema) + "." + quoted(sqlName());
+        return EnumType.quoted(definition.schema()) + "." + EnumType.quoted(sqlName());
     }
 
     @Override
     public Object parse(String text) {
-        return value(text)
+        return Optional.ofNullable(byLabel.get(text))
                 .orElseThrow(() -> new SqlException(
                         SqlState.INVALID_TEXT_REPRESENTATION,
                         "invalid input value for enum " + standardName() + ": \"" + text + "\""));

@@ -4,7 +4,7 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.sql.types.Kind;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.enums.EnumValue;
 
 import org.jspecify.annotations.NullMarked;
@@ -20,8 +20,8 @@ public final class KindCodec {
     public static void write(ByteWriter out, Kind kind) {
         out.varint(kind.oid());
         if (kind.isUserDefined()) {
-            EnumKind defined = EnumKind.within(kind).orElseThrow();
-            out.varint(defined.id()).text(defined.schema()).text(defined.sqlName());
+            EnumType defined = EnumType.within(kind).orElseThrow();
+            out.varint(defined.id()).text(defined.schema()).text(defined.name());
             out.varint(defined.values().size());
             defined.values().forEach(value -> value.write(out));
         }
@@ -43,7 +43,8 @@ public final class KindCodec {
         for (int left = in.count(Double.BYTES); left > 0; left--) {
             values.add(EnumValue.read(in));
         }
-        EnumKind defined = new EnumKind(id, schema, name, values);
-        return oid == defined.oid() ? defined : defined.array();
+        EnumType defined = new EnumType(id, schema, name, values);
+        Kind kind = defined.kind();
+        return oid == kind.oid() ? kind : Types.arrayOf(defined);
     }
 }

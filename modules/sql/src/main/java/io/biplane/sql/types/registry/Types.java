@@ -11,7 +11,7 @@ import io.biplane.sql.types.array.ArrayKind;
 import io.biplane.sql.types.array.ElementsKind;
 import io.biplane.sql.types.array.RecordKind;
 import io.biplane.sql.types.array.VectorKind;
-import io.biplane.sql.types.enums.EnumKind;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.json.JsonAccumulator;
 import io.biplane.sql.types.json.JsonKind;
 import io.biplane.sql.types.json.JsonOperators;
@@ -256,10 +256,15 @@ public final class Types {
 
     /** The kind of arrays of {@code element}; empty if there are none. */
     public static Optional<Kind> arrayOf(Kind element) {
-        if (element instanceof EnumKind defined) {
-            return Optional.of(defined.array());
+        if (element.isUserDefined() && element.arrayOid() != 0) {
+            return Optional.of(new ArrayKind(element));
         }
         return element.arrayOid() == 0 ? Optional.empty() : withOid(element.arrayOid());
+    }
+
+    /** The kind of arrays of an enum. */
+    public static Kind arrayOf(EnumType element) {
+        return new ArrayKind(element.kind());
     }
 
     /** The operator that {@code symbol} means before {@code operand}. */

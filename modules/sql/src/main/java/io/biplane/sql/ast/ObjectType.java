@@ -1,8 +1,8 @@
-package io.biplane.sql.catalog;
+package io.biplane.sql.ast;
 
 import java.util.Locale;
 
-/** What a {@link TableDescriptor} describes. Stored by position: add new ones at the end. */
+/** What a table descriptor describes. Stored by position: add new ones at the end. */
 public enum ObjectType {
     TABLE,
     /** A table of one row, which holds its state. */
