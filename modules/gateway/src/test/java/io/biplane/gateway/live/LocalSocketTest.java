@@ -3,7 +3,6 @@ package io.biplane.gateway.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.testkit.WireClient;
@@ -29,21 +28,6 @@ class LocalSocketTest {
     @TempDir
     Path folder;
 
-    private static final LiveSession.Listener SILENT = new LiveSession.Listener() {
-        @Override
-        public void console(ConsoleOutput output) {}
-
-        @Override
-        public void trouble(String text) {
-            throw new IllegalStateException(text);
-        }
-
-        @Override
-        public void failed(Throwable failure) {
-            throw new IllegalStateException(failure);
-        }
-    };
-
     @Test
     void when_rootComesOverAUnixSocket_then_noPasswordIsAsked() throws Exception {
         SessionPlan plan = new SessionPlan(
@@ -60,7 +44,7 @@ class LocalSocketTest {
                 new Endpoints(ports, Optional::empty, Optional.of(sockets), Optional.empty());
         Path file = sockets.resolve(".s.PGSQL." + ports.of("n2"));
         Path recording = folder.resolve("session");
-        try (LiveSession session = new LiveSession(plan, endpoints, recording, SILENT)) {
+        try (LiveSession session = new LiveSession(plan, endpoints, recording, Sessions.SILENT)) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
             try (WireClient local = new WireClient(file)) {

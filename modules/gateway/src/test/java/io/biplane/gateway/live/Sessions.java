@@ -18,6 +18,22 @@ public final class Sessions {
                 virtual_clusters: { demoapp: { ranges: 2 } }
             """;
 
+    /** Ignores the prompt's output, and throws when something goes wrong. */
+    public static final LiveSession.Listener SILENT = new LiveSession.Listener() {
+        @Override
+        public void console(ConsoleOutput output) {}
+
+        @Override
+        public void trouble(String text) {
+            throw new IllegalStateException(text);
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            throw new IllegalStateException(failure);
+        }
+    };
+
     private Sessions() {}
 
     /** Three nodes, and no passwords. */
