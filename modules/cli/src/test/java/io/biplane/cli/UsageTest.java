@@ -41,7 +41,7 @@ class UsageTest {
     void when_aCommandIsUnknown_then_allAreNamed() {
         assertThat(session.run("frobnicate")).isEqualTo(2);
         assertThat(session.err())
-                .contains("there is no command 'frobnicate'; commands: run, demo, lint");
+                .contains("there is no command 'frobnicate'; commands: run, demo, lesson, lint");
     }
 
     @Test

@@ -61,20 +61,20 @@ class LessonPanelTest {
             next();
 
             awaitPage(3, "READING");
+            browser.assertFits("lesson-question");
             // Without a guess the step does not run.
             next();
             assertThat(browser.hasFocus("#lesson-question input")).isTrue();
             guess(3, 2);
             assertThat(browser.texts("#lesson-guess dd"))
-                    .containsExactly("It fails at once", "It hangs");
+                    .containsExactly("About two thirds", "All of them");
+            assertThat(browser.texts("#lesson-values dd")).contains("100.00%");
+            browser.assertFits("lesson-result");
             next();
 
             awaitPage(4, "READING");
-            browser.assertFits("lesson-question");
-            guess(4, 1);
+            guess(4, 3);
             browser.awaitText("#lesson-guess", "The run agrees");
-            assertThat(browser.texts("#lesson-values dd")).contains("100.00%", "no answer");
-            browser.assertFits("lesson-result");
 
             // The position is the session's, not the page's.
             browser.open(demo.url("/"));

@@ -80,7 +80,7 @@ class LessonTest {
     void administration_hangs_while_the_application_has_no_error() {
         String out = play("control-plane-down");
 
-        assertThat(answers(out)).containsExactly("It hangs", "All of them", "Yes");
+        assertThat(answers(out)).containsExactly("All of them", "It hangs", "Yes");
         assertThat(value(out, "Shop operations now"))
                 .isGreaterThan(0.9 * value(out, "On the normal day"));
     }
@@ -111,9 +111,9 @@ class LessonTest {
 
         assertThat(answers(out))
                 .containsExactly("About the same", "None", "Some are sent to n3 and refused");
-        assertThat(value(out, "Scan p99 in this drain"))
-                .isGreaterThan(2 * value(out, "Scan p99 before"))
-                .isGreaterThan(value(out, "Scan p99 in the plain drain"));
+        assertThat(value(out, "Scan p90 in this drain"))
+                .isGreaterThan(2 * value(out, "Scan p90 before"))
+                .isGreaterThan(1.5 * value(out, "Scan p90 in the plain drain"));
     }
 
     @Test

@@ -42,9 +42,34 @@ lesson:
 
     - title: Three nodes die
       explain: >
-        We kill three of the five nodes that hold the control plane's tables. Two replicas survive, with all the data on their disks.
+        We kill three of the five nodes that hold the control plane's tables. That takes its quorum, and a third of all machines.
 
-        Then the operator tries to create another virtual cluster.
+        The shop's clients are spread over all nine nodes. We give them a second to notice, and then count their operations.
+      predict:
+        question: How many of the shop's operations succeed?
+        choices:
+          Hardly any, without a control plane: < 20%
+          About two thirds: < 95%
+          All of them: at least 95%
+      act:
+        - '\fault kill system_quorum'
+        - wait: 1s
+        - measure: 7s
+      reveal:
+        - { label: Shop operations that succeeded, value: app.availability, expect: 100% }
+        - { label: Shop operations now, value: app.throughput, expect: at least 20/s }
+        - { label: On the normal day, value: app.throughput, of: normal }
+      conclude: >
+        The control plane's check marks have turned into crosses, and the shop goes on. Its clients have moved to the nodes that are left. Its data
+        still has a quorum, and each node remembers what the control plane last said.
+
+        This is the reason for separating the planes: a query does not need the control plane.
+
+    - title: And the operator?
+      explain: >
+        Two replicas of the control plane's tables survive, with all the data on their disks.
+
+        The operator tries to create another virtual cluster. After that, the shop's developers create a table.
       predict:
         question: What happens to CREATE VIRTUAL CLUSTER?
         choices:
@@ -52,45 +77,17 @@ lesson:
           It fails at once: failed
           It hangs: no answer
       act:
-        - '\fault kill system_quorum'
-        - wait: 4s
         - { in: system, type: CREATE VIRTUAL CLUSTER wiki, id: create, within: 5s }
-      reveal:
-        - { label: CREATE VIRTUAL CLUSTER, value: outcome(create), expect: no answer }
-      conclude: >
-        It hangs. The two survivors cannot tell dead nodes from nodes behind a broken cable. If the other three were alive, they would be a majority
-        and could be making changes of their own.
-
-        Two versions of the truth are worse than none, so a minority waits.
-
-    - title: And the customers?
-      explain: >
-        The control plane is down, and a third of the machines with it. Nobody can create a virtual cluster or change the operator's settings.
-
-        We try one more administrative statement, and meanwhile count the shop's operations.
-      predict:
-        question: How many of the shop's operations succeed?
-        choices:
-          All of them: at least 100%
-          About two thirds: at least 20%
-          Hardly any: < 20%
-      act:
-        - measure: 3s
-        - { in: system, type: "SET CLUSTER SETTING kv.rangefeed.enabled = true", id: setting, within: 4s }
         - { in: shop, type: "CREATE TABLE orders (id INT PRIMARY KEY)", id: table }
       reveal:
-        - { label: Shop operations that succeeded, value: app.availability, expect: at least 100% }
-        - { label: Shop operations now, value: app.throughput, expect: at least 20/s }
-        - { label: On the normal day, value: app.throughput, of: normal }
+        - { label: CREATE VIRTUAL CLUSTER, value: outcome(create), expect: no answer }
         - { label: CREATE TABLE in shop, value: outcome(table), expect: succeeded }
-        - { label: SET CLUSTER SETTING in system, value: outcome(setting), expect: no answer }
+        - { label: Shop errors meanwhile, value: app.errors, expect: 0 }
       conclude: >
-        The shop goes on, and can even change its schema. Its clients have moved to the nodes that are left. Its data still has a quorum, and each
-        node remembers what the control plane last said.
+        The two survivors cannot tell dead nodes from nodes behind a broken cable. If the other three were alive, they would be a majority and could
+        be making changes of their own. Two versions of the truth are worse than none, so a minority waits.
 
-        This is the reason for separating the planes: a query does not need the control plane. Only changes to the cluster do.
-
-        The independence has limits, though. The exercise looks for them.
+        The shop's catalog is its own data, so it can even change its schema.
 
     - title: The nodes come back
       explain: >

@@ -37,17 +37,17 @@ lesson:
       explain: >
         First we compare the two clusters at rest.
 
-        The p99 latency is the time within which 99 of 100 queries finish. It shows trouble that an average hides.
+        The p90 latency is the time within which 90 of 100 queries finish. It shows trouble that an average hides. The chart has the stricter p99.
       predict:
-        question: A scan's p99 in plain is a few milliseconds. What is it in virtual?
+        question: A scan's p90 in plain is a few milliseconds. What is it in virtual?
         choices:
           About the same: < 8ms
           Several times as much: at least 8ms
       act:
         - measure: 3s
       reveal:
-        - { label: Scan p99 in virtual, value: virtual.span.p99, expect: < 8ms }
-        - { label: Scan p99 in plain, value: plain.span.p99, expect: < 8ms }
+        - { label: Scan p90 in virtual, value: virtual.span.p90, expect: < 8ms }
+        - { label: Scan p90 in plain, value: plain.span.p90, expect: < 8ms }
       conclude: >
         At rest, virtualization costs next to nothing.
 
@@ -67,10 +67,12 @@ lesson:
       reveal:
         - { label: Errors, value: plain.errors, expect: 0 }
         - { label: Flows that n3 refused, value: flow_refused, expect: 0 }
-        - { label: Scan p99, value: plain.span.p99 }
+        - { label: Scan p90, value: plain.span.p90, expect: < 11ms }
+        - { label: Scan p90 before, value: plain.span.p90, of: before }
         - { label: The drain took, value: duration }
       conclude: >
-        Nothing failed. Sessions were closed between statements, and their clients connected elsewhere.
+        Nothing failed. Sessions were closed between statements, and their clients connected elsewhere. Scans were somewhat slower while n3's work
+        moved to the other nodes.
 
         A draining node refuses flows, but it did not have to. It told the others at once that it was leaving, and they stopped sending it any.
 
@@ -92,9 +94,9 @@ lesson:
       reveal:
         - { label: Flows that n3 refused, value: flow_refused, expect: at least 1 }
         - { label: Errors, value: virtual.errors, expect: 0 }
-        - { label: Scan p99 in this drain, value: virtual.span.p99, expect: at least 8ms }
-        - { label: Scan p99 before, value: virtual.span.p99, of: before }
-        - { label: Scan p99 in the plain drain, value: plain.span.p99, of: plain }
+        - { label: Scan p90 in this drain, value: virtual.span.p90, expect: at least 11ms }
+        - { label: Scan p90 before, value: virtual.span.p90, of: before }
+        - { label: Scan p90 in the plain drain, value: plain.span.p90, of: plain }
       conclude: >
         Until the row was gone, the other servers kept sending flows to n3. Each refused scan then started again on a single node. Nothing failed, but
         those scans were slower: a latency spike.
@@ -102,10 +104,10 @@ lesson:
         The wall between the planes keeps failures apart, and it keeps news apart too. From release 24.3, a server marks its row as soon as it drains.
 
   exercise: >
-    Test the explanation. If saving the statistics is what keeps the row alive, the spike should shrink without it.
+    How much did the drain save? Type `\fault restart plain.n3` and give it 15 seconds. Predict the latency chart, then type `\fault kill plain.n2`.
 
-    Type `\fault restart virtual.n3`. In `virtual.shop`, run `SET CLUSTER SETTING sql.stats.flush.enabled = false`. Wait 15 seconds, then
-    `\fault drain virtual.n2`, and compare the p99 chart.
+    Now test the explanation on a copy of this lesson: `biplane lesson drain --source > mine.yaml`. Change 24.1 to 24.3, and run
+    `biplane lesson mine.yaml --headless`. Which values change?
 
-    To see the fix, save this lesson with `biplane lesson drain --source`, change 24.1 to 24.3, and play your copy with `--headless`. Which
-    expectations no longer hold?
+    Go back to 24.1. If saving the statistics is what keeps the row alive, what will happen when the shop has
+    `settings: { sql.stats.flush.enabled: false }`? Try it.

@@ -21,27 +21,15 @@ lesson:
         So a second cluster, `west`, keeps a copy of the shop that runs in `east`. East is the primary, and west is the standby. A stream carries
         every change from one to the other.
 
-        The stream is asynchronous: east confirms a write without waiting for west. Customers never wait for the distant site. We take one order and
-        let the stream get going.
-      speed: 10
-      act:
-        - { in: east.shop, type: "CREATE TABLE orders (id INT PRIMARY KEY, item TEXT)" }
-        - { in: east.shop, type: "INSERT INTO orders VALUES (1, 'tea')" }
-        - until: standby.replicating
-        - wait: 15s
-        - { in: west.system, type: "SELECT status FROM [SHOW VIRTUAL CLUSTER shop WITH REPLICATION STATUS]", id: status }
-      reveal:
-        - { label: Status of the copy, value: result(status), expect: replicating }
-      conclude: >
-        West has copied the existing data and now follows the changes. Its copy serves no clients yet.
+        The stream is asynchronous: east confirms a write without waiting for west. Customers never wait for the distant site.
 
     - title: How far behind?
-      id: lag
       explain: >
         Changes reach west from several nodes, in no common order. So west keeps a replicated time: the latest moment up to which it is sure to have
         everything. The age of that moment is the lag.
 
-        A message from east to west takes milliseconds, and the load is light.
+        A message from east to west takes milliseconds, and the load is light. We take an order for tea, let west copy the existing data, and
+        then watch the lag.
       predict:
         question: How large does the lag get?
         choices:
@@ -50,7 +38,10 @@ lesson:
           More than 10 seconds: at least 10s
       speed: 5
       act:
-        - measure: 25s
+        - { in: east.shop, type: "CREATE TABLE orders (id INT PRIMARY KEY, item TEXT)" }
+        - { in: east.shop, type: "INSERT INTO orders VALUES (1, 'tea')" }
+        - until: standby.replicating
+        - measure: 40s
       reveal:
         - { label: Largest lag, value: standby.lag, expect: at least 10s }
         - { label: Median latency of the shop, value: app.p50, expect: < 20ms }
@@ -110,7 +101,8 @@ lesson:
         confirmed after it is missing.
 
         Two figures describe such a recovery: how much recent work is lost (the recovery point, RPO), and how long the service is away (the recovery
-        time, RTO). The lag that you measured on a quiet day tells you how large the first can be.
+        time, RTO). The lag that you measured on a quiet day warns you of the first. The loss is smaller if west
+        can still finish with changes that have already arrived.
 
   exercise: >
     Power returns. Type `\fault restart east.all_nodes`, wait until the nodes are up, and run `SELECT * FROM orders` in `east.shop`. Where is the coffee?

@@ -119,7 +119,7 @@ lesson:
         Admission control shares what there is. A rate limit enforces what was agreed, such as what a customer pays for.
 
   exercise: >
-    The limit applies to the shop as well. In `system`, lower it with `SET CLUSTER SETTING kv.tenant_rate_limiter.rate_limit = 10`, and then further.
+    The limit applies to the shop as well. In `system`, lower it with `SET CLUSTER SETTING kv.tenant_rate_limiter.rate_limit = 20`, and then further.
     At which value does the shop begin to suffer?
 
     Turn admission control off again. Can you find a limit that protects the shop and gives the batch job as much as admission control did?
