@@ -2,9 +2,11 @@ package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import shop.MixedFaults;
 import shop.RetryBugs;
 import shop.WeakMoments;
 
@@ -69,7 +71,7 @@ class ApplicationFaultsTest {
     void a_fault_that_never_struck_is_reported() {
         assertThat(failure(launch("fails_without_its_faults", "biplane.seed", "1")))
                 .contains(
-                        "fail_commit (no effect: the test ended before commit 1 of the next 1)",
+                        "fail_commit (no effect: the test ended before the next commit)",
                         "drain_under_idle_connection (no effect: the test ended before an idle",
                         "CREATE USER ann WITH PASSWORD '*****' -> CREATE ROLE",
                         "WHERE k = $1 ['tea'] -> ERROR 42P01 relation \"missing\" does not exist")
@@ -86,6 +88,14 @@ class ApplicationFaultsTest {
         assertThat(failure(launch("fails_without_its_faults")))
                 .contains(
                         "0 of 2 steps are enough", "also fails without any fault", "Faults: none");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_correct_application_survives_all_faults_with_kills() {
+        Launched launched = Launched.run(MixedFaults.class, folder);
+        assertThat(launched.messages()).isEmpty();
+        assertThat(launched.lines()).hasSize(1);
     }
 
     @Test

@@ -81,9 +81,8 @@ final class ApplicationFaults {
             int skips = fault.random.nextInt(among);
             ConnectionFault waiting = new ConnectionFault(kind, skips, fault::struck);
             fault.withdrawal = waiting::withdraw;
-            fault.awaited =
-                    (kind == ConnectionFault.Kind.DROP_CONNECTION ? "statement " : "commit ")
-                            + (skips + 1) + " of the next " + among;
+            String unit = kind == ConnectionFault.Kind.DROP_CONNECTION ? "statement" : "commit";
+            fault.awaited = among == 1 ? "the next " + unit : unit + " " + (skips + 1) + " of the next " + among;
             taps.arm(waiting);
         });
     }
@@ -173,8 +172,8 @@ final class ApplicationFaults {
             isDrainStarting = true;
             claimIdleConnection(true);
             report.struckIdle(id, connection);
-            // The seed chose the moment, so the test may end before the drain does.
-            drain = RunChaos.inject(test, id, "drain: " + node.name(), StepOutcome.Ending.CUT_OFF);
+            // The seed chose the moment, so the test's end or another fault may cut the drain short.
+            drain = RunChaos.inject(test, id, "drain: " + node.name(), StepOutcome.Ending.values());
             isDrainStarting = false;
         }
 

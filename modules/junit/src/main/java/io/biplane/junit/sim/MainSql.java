@@ -9,13 +9,18 @@ final class MainSql implements Sql {
     }
 
     @Override
-    public List<List<Object>> query(String sql) {
-        return it().query(sql);
+    public List<List<Object>> query(String sql, Object... parameters) {
+        return it().query(sql, parameters);
     }
 
     @Override
-    public String execute(String sql) {
-        return it().execute(sql);
+    public String execute(String sql, Object... parameters) {
+        return it().execute(sql, parameters);
+    }
+
+    @Override
+    public Session session() {
+        return it().session();
     }
 
     @Override
@@ -24,7 +29,7 @@ final class MainSql implements Sql {
     }
 
     @Override
-    public String refusal(String sql) {
-        return it().refusal(sql);
+    public String refusal(String sql, Object... parameters) {
+        return it().refusal(sql, parameters);
     }
 }

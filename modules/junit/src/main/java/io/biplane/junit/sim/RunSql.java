@@ -4,10 +4,7 @@ import io.biplane.junit.instance.TestMistake;
 import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
 import io.biplane.runner.shrink.Premises;
-import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
-import io.biplane.sql.types.Kind;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.NodeStatus;
@@ -41,26 +38,23 @@ record RunSql(String virtualCluster) implements Sql {
             Pattern.CASE_INSENSITIVE);
 
     /** Sends something to a node. */
-    private interface Request {
+    interface Request {
         void send(SimNode node, String address, Consumer<StatementResult> answer);
     }
 
     @Override
-    public List<List<Object>> query(String sql) {
-        StatementResult result = successOf(sql);
-        List<List<Object>> rows = Statements.rows(result);
-        for (int i = 0; i < result.columns().size(); i++) {
-            Kind kind = result.columns().get(i).type().kind();
-            for (List<Object> row : rows) {
-                row.set(i, row.get(i) == null ? null : kind.toJava(row.get(i)));
-            }
-        }
-        return rows;
+    public List<List<Object>> query(String sql, Object... parameters) {
+        return SqlResults.rows(successOf(sql, parameters));
     }
 
     @Override
-    public String execute(String sql) {
-        return successOf(sql).commandTag();
+    public String execute(String sql, Object... parameters) {
+        return successOf(sql, parameters).commandTag();
+    }
+
+    @Override
+    public Session session() {
+        return new RunSession(this);
     }
 
     @Override
@@ -76,51 +70,36 @@ record RunSql(String virtualCluster) implements Sql {
         String sql = String.join("; ", statements);
         Request request = (node, address, answer) ->
                 node.runTransaction(address, List.of(statements), answer);
-        successOf(sql, run(sql, request));
+        SqlResults.success(sql, run(sql, null, request));
     }
 
     @Override
-    public String refusal(String sql) {
-        StatementResult result = run(sql);
-        SqlError error = result.error()
-                .orElseThrow(() ->
-                        new AssertionError("'" + sql + "' succeeds with " + result.commandTag()));
-        if (error.state() == SqlState.CONNECTION_FAILURE
-                || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
-            throw new AssertionError(
-                    "'" + sql + "' is not refused, and may have been carried out: " + error);
-        }
-        RunningTest.here().noteAnswer();
-        return error.code();
+    public String refusal(String sql, Object... parameters) {
+        return SqlResults.refusal(sql, run(sql, parameters));
     }
 
-    private StatementResult successOf(String sql) {
-        StatementResult result = successOf(sql, run(sql));
+    private StatementResult successOf(String sql, Object[] parameters) {
+        StatementResult result = SqlResults.success(sql, run(sql, parameters));
         if (Statements.isForgotten(result)) {
             throw RunningTest.mistake(
                     new TestMistake(
                             "'" + sql + "' would do nothing, as each call has a session of its"
-                                    + " own: use transaction(…), or a Workload for one that goes on during a fault"));
+                                    + " own: use transaction(…), or session() for one that stays open"));
         }
         return result;
     }
 
-    private static StatementResult successOf(String sql, StatementResult result) {
-        result.error().ifPresent(error -> {
-            String text = "'" + sql + "' fails: " + error;
-            throw error.code().equals(SqlState.SYNTAX_ERROR.code())
-                    ? RunningTest.mistake(new TestMistake(text))
-                    : new AssertionError(text);
-        });
-        RunningTest.here().noteAnswer();
-        return result;
+    private StatementResult run(String sql, Object[] parameters) {
+        if (parameters != null && parameters.length == 0) {
+            return run(sql, null, (node, address, answer) -> node.runSql(address, sql, answer));
+        }
+        try (RunSession session = new RunSession(this)) {
+            return session.run(sql, parameters);
+        }
     }
 
-    private StatementResult run(String sql) {
-        return run(sql, (node, address, answer) -> node.runSql(address, sql, answer));
-    }
-
-    private StatementResult run(String sql, Request request) {
+    /** @param fixed the node of an open session; null to choose one */
+    StatementResult run(String sql, SimNode fixed, Request request) {
         RunningTest test = RunningTest.here();
         if (test.run().scenario().loads().stream().anyMatch(load -> Premises.mayRead(sql, load))) {
             test.trace().looksAtClients();
@@ -128,11 +107,11 @@ record RunSql(String virtualCluster) implements Sql {
         SimCluster cluster = test.run().clusters().of(virtualCluster);
         String address = test.run().clusters().addressOf(virtualCluster);
         long endNanos = test.nowNanos() + PATIENCE_NANOS;
-        if (!test.runUntil(
+        if (fixed == null && !test.runUntil(
                 () -> gateway(cluster, address).isPresent(), PATIENCE_NANOS, LATE_LOOK_NANOS)) {
             throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
         }
-        SimNode node = gateway(cluster, address).orElseThrow();
+        SimNode node = fixed != null ? fixed : gateway(cluster, address).orElseThrow();
         AtomicReference<StatementResult> answer = new AtomicReference<>();
         request.send(node, address, answer::set);
         BooleanSupplier isAnswered = () -> answer.get() != null;

@@ -18,7 +18,6 @@ import io.biplane.sqlserver.session.SessionProtocol;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -30,22 +29,52 @@ final class AdminStatement {
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
 
     /** What it takes. */
-    sealed interface Command {}
+    sealed interface Command permits Connection, FromSession, Unanswered, OpenAdminSession.Run, OpenAdminSession.HangUp {}
 
     @TraceName("admin-statement.connection")
     private record Connection(ConnectProtocol.ConnectReply reply) implements Command {}
 
     @TraceName("admin-statement.from-session")
-    private record FromSession(SessionProtocol.Event event) implements Command {}
+    record FromSession(SessionProtocol.Event event) implements Command {}
 
     /** The login has no answer yet; {@code route} is where it led at the last look. */
     @TraceName("admin-statement.unanswered")
     private record Unanswered(RoutingTable.Route route) implements Command {}
 
+    /** What follows the login. */
+    interface Client {
+        Behavior<Command> connected(
+                ActorRef<Command> self,
+                ActorRef<SessionProtocol.Command> session,
+                ActorRef<SessionProtocol.Event> events);
+
+        Behavior<Command> refused(ActorRef<Command> self, StatementResult error);
+    }
+
     private AdminStatement() {}
 
+    /** Runs the statements of a request. */
+    static Client batch(NodeCommand.RunSql request) {
+        return new Client() {
+            @Override
+            public Behavior<Command> connected(
+                    ActorRef<Command> self,
+                    ActorRef<SessionProtocol.Command> session,
+                    ActorRef<SessionProtocol.Event> events) {
+                return running(request, session, events, 0);
+            }
+
+            @Override
+            public Behavior<Command> refused(ActorRef<Command> self, StatementResult error) {
+                request.result().accept(error);
+                return Behaviors.stopped();
+            }
+        };
+    }
+
     static Behavior<Command> create(
-            NodeCommand.RunSql request,
+            String virtualCluster,
+            Client client,
             String name,
             ActorRef<ConnectProtocol.Command> gateway,
             Supplier<RoutingTable.Route> route) {
@@ -53,11 +82,11 @@ final class AdminStatement {
             ActorRef<SessionProtocol.Event> events =
                     context.messageAdapter(SessionProtocol.Event.class, FromSession::new);
             gateway.tell(ConnectProtocol.Connect.root(
-                    request.virtualCluster(),
+                    virtualCluster,
                     name,
                     context.messageAdapter(ConnectProtocol.ConnectReply.class, Connection::new),
                     events));
-            return connecting(context, request, events, route);
+            return connecting(context, client, events, route);
         });
     }
 
@@ -66,7 +95,7 @@ final class AdminStatement {
      */
     private static Behavior<Command> connecting(
             ActorContext<Command> context,
-            NodeCommand.RunSql request,
+            Client client,
             ActorRef<SessionProtocol.Event> events,
             Supplier<RoutingTable.Route> route) {
         Cancellable look =
@@ -76,23 +105,15 @@ final class AdminStatement {
                         Unanswered.class,
                         late -> late.route() instanceof RoutingTable.To
                                         && !late.route().equals(route.get())
-                                ? fail(
-                                        request.result(),
-                                        SqlState.CONNECTION_FAILURE,
-                                        "connection reset by peer",
-                                        "")
-                                : connecting(context, request, events, route))
+                                ? client.refused(context.getSelf(), failure(SqlState.CONNECTION_FAILURE, "connection reset by peer", ""))
+                                : connecting(context, client, events, route))
                 .onMessage(Connection.class, connection -> {
                     look.cancel();
                     if (connection.reply() instanceof ConnectProtocol.Connected connected) {
-                        return running(request, connected.session(), events, 0);
+                        return client.connected(context.getSelf(), connected.session(), events);
                     }
                     ConnectProtocol.Refused refused = (ConnectProtocol.Refused) connection.reply();
-                    return fail(
-                            request.result(),
-                            state(refused.sqlState()),
-                            refused.message(),
-                            refused.hint());
+                    return client.refused(context.getSelf(), failure(state(refused.sqlState()), refused.message(), refused.hint()));
                 })
                 .build();
     }
@@ -119,12 +140,8 @@ final class AdminStatement {
                         session.tell(SessionProtocol.Close.INSTANCE);
                         return Behaviors.stopped();
                     }
-                    SessionProtocol.Closed closed = (SessionProtocol.Closed) message.event();
-                    // What the session had begun may have taken effect, as when the process ends.
-                    SqlState state = closed.lastBegunRequestId() > index
-                            ? SqlState.CONNECTION_FAILURE
-                            : state(closed.sqlState());
-                    return fail(request.result(), state, closed.message(), "");
+                    request.result().accept(failure((SessionProtocol.Closed) message.event(), index + 1));
+                    return Behaviors.stopped();
                 })
                 .build();
     }
@@ -136,12 +153,19 @@ final class AdminStatement {
                 .build();
     }
 
-    private static Behavior<Command> fail(
-            Consumer<StatementResult> result, SqlState state, String message, String hint) {
+    /** The result of a request whose session the server has closed. */
+    static StatementResult failure(SessionProtocol.Closed closed, long requestId) {
+        // What the session had begun may have taken effect, as when the process ends.
+        SqlState state = closed.lastBegunRequestId() >= requestId
+                ? SqlState.CONNECTION_FAILURE
+                : state(closed.sqlState());
+        return failure(state, closed.message(), "");
+    }
+
+    private static StatementResult failure(SqlState state, String message, String hint) {
         SqlError error = SqlError.of(state, message).hint(hint);
-        result.accept(new StatementResult(
-                List.of(), List.of(), "", Optional.of(error), new WorkCounters()));
-        return Behaviors.stopped();
+        return new StatementResult(
+                List.of(), List.of(), "", Optional.of(error), new WorkCounters());
     }
 
     private static SqlState state(String code) {

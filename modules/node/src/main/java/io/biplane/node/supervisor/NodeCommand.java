@@ -43,6 +43,15 @@ public interface NodeCommand {
         }
     }
 
+    /**
+     * Opens a session as {@code root}.
+     *
+     * @param opened is called after the login; if that fails, each statement returns its error
+     */
+    @TraceName("node.open-session")
+    record OpenSession(String virtualCluster, Consumer<AdminSession> opened)
+            implements SystemClusterSupervisor.Command {}
+
     /** For the node's PostgreSQL port, which there is from its first connection on. */
     @TraceName("node.for-port")
     record ForPort(PortProtocol.Command message) implements SystemClusterSupervisor.Command {}

@@ -481,14 +481,23 @@ final class NodeParts {
     }
 
     void runSql(NodeCommand.RunSql request) {
+        logIn(request.virtualCluster(), AdminStatement.batch(request));
+    }
+
+    void openSession(NodeCommand.OpenSession request) {
+        logIn(request.virtualCluster(), new OpenAdminSession(request.opened()));
+    }
+
+    private void logIn(String virtualCluster, AdminStatement.Client client) {
         statements++;
         String name = "admin-" + statements;
         context.spawn(
                 AdminStatement.create(
-                        request,
+                        virtualCluster,
+                        client,
                         name,
                         gateway,
-                        () -> routes.current().route(request.virtualCluster())),
+                        () -> routes.current().route(virtualCluster)),
                 name);
     }
 }

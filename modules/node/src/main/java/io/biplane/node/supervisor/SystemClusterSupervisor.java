@@ -251,6 +251,7 @@ public final class SystemClusterSupervisor {
                 .onMessageEquals(NodesChanged.INSTANCE, this::onNodesChanged)
                 .onMessage(NodeCommand.Drain.class, this::onDrain)
                 .onMessage(NodeCommand.RunSql.class, this::onRunSql)
+                .onMessage(NodeCommand.OpenSession.class, this::onOpenSession)
                 .onMessage(NodeCommand.ForPort.class, this::onForPort)
                 .onMessage(ForFiles.class, this::onForFiles)
                 .onMessage(ForStatus.class, this::onForStatus)
@@ -347,6 +348,11 @@ public final class SystemClusterSupervisor {
 
     private Behavior<Command> onRunSql(NodeCommand.RunSql request) {
         parts.runSql(request);
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onOpenSession(NodeCommand.OpenSession request) {
+        parts.openSession(request);
         return Behaviors.same();
     }
 

@@ -409,7 +409,16 @@ public final class SimNode {
                 await(result, () -> result.accept(connectionLost())))));
     }
 
-    private StatementResult connectionLost() {
+    /** Opens a session as {@code root} on the process that runs. */
+    public NodeSession openSession(String virtualCluster) {
+        // By identity: the actor systems of two processes of a node are equal.
+        Object own = process.orElse(null);
+        NodeSession session = new NodeSession(this, () -> process.isPresent() && process.get() == own);
+        process.ifPresent(system -> system.tell(new NodeCommand.OpenSession(virtualCluster, await(session::opened, () -> {}))));
+        return session;
+    }
+
+    StatementResult connectionLost() {
         return StatementResult.failed(
                 SqlError.of(
                         SqlState.CONNECTION_FAILURE,
