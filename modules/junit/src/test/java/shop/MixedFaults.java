@@ -23,8 +23,14 @@ import java.util.concurrent.Future;
 /** A correct application with a pool, under the faults that are aimed at it and under kills. */
 public class MixedFaults {
     @BiplaneTest(seeds = 20)
-    void no_order_is_lost(Database db, ExecutorService threads, Sql sql, Chaos chaos, SimClock clock) throws Exception {
-        Flyway.configure().dataSource(db.dataSource()).locations("shop/migrations").load().migrate();
+    void no_order_is_lost(
+            Database db, ExecutorService threads, Sql sql, Chaos chaos, SimClock clock)
+            throws Exception {
+        Flyway.configure()
+                .dataSource(db.dataSource())
+                .locations("shop/migrations")
+                .load()
+                .migrate();
         sql.execute("INSERT INTO stock VALUES ($1, $2)", "tea", 100);
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(db.url());
@@ -59,11 +65,15 @@ public class MixedFaults {
                 customer.get();
             }
 
-            List<Object> stored = sql.query("SELECT id FROM orders").stream().map(row -> row.get(0)).toList();
+            List<Object> stored = sql.query("SELECT id FROM orders").stream()
+                    .map(row -> row.get(0))
+                    .toList();
             assertThat(errors).allMatch(state -> state.matches("08...|57P01|4000[13]"));
             assertThat(stored).containsAll(placed);
-            assertThat(sql.query("SELECT qty FROM stock").get(0).get(0)).isEqualTo(100L - stored.size());
-            Expect.sometimes(stored.size() > placed.size(), "a call failed after its order was stored");
+            assertThat(sql.query("SELECT qty FROM stock").get(0).get(0))
+                    .isEqualTo(100L - stored.size());
+            Expect.sometimes(
+                    stored.size() > placed.size(), "a call failed after its order was stored");
         }
     }
 }

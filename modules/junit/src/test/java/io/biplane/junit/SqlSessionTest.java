@@ -28,17 +28,26 @@ class SqlSessionTest {
     static class Sessions {
         @BiplaneTest(seeds = 1)
         void work(Sql sql, Chaos chaos, SimClock clock) {
-            sql.execute("CREATE TABLE t (k INT8 PRIMARY KEY, s STRING, d DECIMAL, u UUID, day DATE, at TIMESTAMP, atz TIMESTAMPTZ, b BOOL)");
+            sql.execute(
+                    "CREATE TABLE t (k INT8 PRIMARY KEY, s STRING, d DECIMAL, u UUID, day DATE, at TIMESTAMP, atz TIMESTAMPTZ, b BOOL)");
             Object[] row = {
-                1L, "it's; --", new BigDecimal("9.99"), new UUID(1, 2), LocalDate.of(2024, 2, 29),
-                LocalDateTime.parse("2024-02-29T10:00"), OffsetDateTime.parse("2024-02-29T10:00Z"), null
+                1L,
+                "it's; --",
+                new BigDecimal("9.99"),
+                new UUID(1, 2),
+                LocalDate.of(2024, 2, 29),
+                LocalDateTime.parse("2024-02-29T10:00"),
+                OffsetDateTime.parse("2024-02-29T10:00Z"),
+                null
             };
             sql.execute("INSERT INTO t VALUES ($1, $2, $3, $4, $5, $6, $7, $8)", row);
-            assertThat(sql.query("SELECT * FROM t WHERE k = $1", 1)).containsExactly(Arrays.asList(row));
+            assertThat(sql.query("SELECT * FROM t WHERE k = $1", 1))
+                    .containsExactly(Arrays.asList(row));
             assertThat(sql.refusal("INSERT INTO t (k) VALUES ($1)", 1)).isEqualTo("23505");
             assertThat(sql.refusal("INSERT INTO t (k) VALUES ($1)", 2, 3)).isEqualTo("42P02");
 
-            try (Sql.Session one = sql.session(); Sql.Session other = sql.session()) {
+            try (Sql.Session one = sql.session();
+                    Sql.Session other = sql.session()) {
                 one.execute("BEGIN");
                 one.query("SELECT s FROM t WHERE k = $1", 1);
                 other.execute("UPDATE t SET s = $1", "other");
@@ -50,7 +59,8 @@ class SqlSessionTest {
                 other.execute("BEGIN");
                 other.execute("INSERT INTO t (k) VALUES (3)");
             }
-            assertThat(sql.query("SELECT k FROM t ORDER BY k")).containsExactly(List.of(1L), List.of(2L));
+            assertThat(sql.query("SELECT k FROM t ORDER BY k"))
+                    .containsExactly(List.of(1L), List.of(2L));
 
             try (Sql.Session session = sql.session()) {
                 session.execute("BEGIN");
@@ -88,9 +98,16 @@ class SqlSessionTest {
 
     @Test
     void a_session_that_is_closed_or_left_open_fails_the_test() {
-        assertThat(Launched.run(Launched.method(Sessions.class, "are_misused"), folder, "biplane.seed", "1").messages())
+        assertThat(Launched.run(
+                                Launched.method(Sessions.class, "are_misused"),
+                                folder,
+                                "biplane.seed",
+                                "1")
+                        .messages())
                 .singleElement()
                 .asString()
-                .contains("'SELECT 2' uses a session that is closed", "the test leaves a session open");
+                .contains(
+                        "'SELECT 2' uses a session that is closed",
+                        "the test leaves a session open");
     }
 }

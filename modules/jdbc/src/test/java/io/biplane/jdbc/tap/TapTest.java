@@ -75,7 +75,15 @@ class TapTest {
     private void execute(String sql, String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         requests.begin('P').text("").text(sql).i16(0).end();
-        requests.begin('B').text("").text("").i16(0).i16(1).i32(bytes.length).raw(bytes).i16(0).end();
+        requests.begin('B')
+                .text("")
+                .text("")
+                .i16(0)
+                .i16(1)
+                .i32(bytes.length)
+                .raw(bytes)
+                .i16(0)
+                .end();
         requests.begin('E').text("").i32(0).end();
     }
 
@@ -94,7 +102,8 @@ class TapTest {
         execute("SELECT $1", "\u001b[0m" + "x".repeat(100_000));
         replies.commandComplete("SELECT 1");
         execute("ALTER USER ann WITH PASSWORD $1", "hunter2");
-        replies.report(ServerStream.Severity.ERROR, SqlError.of(SqlState.SYNTAX_ERROR, "at hunter2"));
+        replies.report(
+                ServerStream.Severity.ERROR, SqlError.of(SqlState.SYNTAX_ERROR, "at hunter2"));
         requests.signal('S');
         exchange(tap, 'I');
 
@@ -115,12 +124,15 @@ class TapTest {
         }
         requests.signal('S');
         replies.commandComplete("INSERT 0 1");
-        replies.report(ServerStream.Severity.ERROR, SqlError.of(SqlState.UNIQUE_VIOLATION, "duplicate"));
+        replies.report(
+                ServerStream.Severity.ERROR, SqlError.of(SqlState.UNIQUE_VIOLATION, "duplicate"));
         exchange(tap, 'I');
         query(tap, "SELECT 1", "SELECT 1", 'I');
 
         assertThat(lines())
-                .containsExactly("INSERT INTO t VALUES ($1) ['v1'] -> ERROR 23505 duplicate", "SELECT 1 -> SELECT 1");
+                .containsExactly(
+                        "INSERT INTO t VALUES ($1) ['v1'] -> ERROR 23505 duplicate",
+                        "SELECT 1 -> SELECT 1");
     }
 
     @Test
@@ -139,13 +151,16 @@ class TapTest {
     @Test
     void an_error_on_an_idle_connection_and_a_missing_reply_are_logged() throws IOException {
         Tap tap = connect(1);
-        replies.report(ServerStream.Severity.FATAL, SqlError.of(SqlState.ADMIN_SHUTDOWN, "draining"));
+        replies.report(
+                ServerStream.Severity.FATAL, SqlError.of(SqlState.ADMIN_SHUTDOWN, "draining"));
         exchange(tap);
         requests.begin('Q').text("SELECT 1").end();
         exchange(tap);
 
         assertThat(lines())
-                .containsExactly("(no statement) -> ERROR 57P01 draining", "SELECT 1 -> no reply: closed by the server");
+                .containsExactly(
+                        "(no statement) -> ERROR 57P01 draining",
+                        "SELECT 1 -> no reply: closed by the server");
     }
 
     @Test
@@ -161,7 +176,9 @@ class TapTest {
         replies.begin('Z').u8('I').end();
         replies.parameterStatus("after", "the fault");
 
-        assertThat(exchange(tap)).contains("C40001", "Z\0\0\0\5IS\0\0\0\24after\0the fault\0").doesNotContain("ROLLBACK");
+        assertThat(exchange(tap))
+                .contains("C40001", "Z\0\0\0\5IS\0\0\0\24after\0the fault\0")
+                .doesNotContain("ROLLBACK");
         assertThat(forwarded).isEqualTo("Q\0\0\0\15ROLLBACK\0");
         assertThat(struck).hasSize(1);
     }
@@ -178,7 +195,8 @@ class TapTest {
 
         Tap tap = connect(2);
         query(tap, "BEGIN", "BEGIN", 'T');
-        assertThatThrownBy(() -> query(tap, "COMMIT", "COMMIT", 'I')).hasMessage("Connection reset");
+        assertThatThrownBy(() -> query(tap, "COMMIT", "COMMIT", 'I'))
+                .hasMessage("Connection reset");
         assertThat(isReset).isTrue();
         assertThat(struck).extracting(ConnectionLog::number).containsExactly(2L);
     }

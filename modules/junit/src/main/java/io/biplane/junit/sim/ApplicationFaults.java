@@ -82,7 +82,9 @@ final class ApplicationFaults {
             ConnectionFault waiting = new ConnectionFault(kind, skips, fault::struck);
             fault.withdrawal = waiting::withdraw;
             String unit = kind == ConnectionFault.Kind.DROP_CONNECTION ? "statement" : "commit";
-            fault.awaited = among == 1 ? "the next " + unit : unit + " " + (skips + 1) + " of the next " + among;
+            fault.awaited = among == 1
+                    ? "the next " + unit
+                    : unit + " " + (skips + 1) + " of the next " + among;
             taps.arm(waiting);
         });
     }
@@ -172,7 +174,7 @@ final class ApplicationFaults {
             isDrainStarting = true;
             claimIdleConnection(true);
             report.struckIdle(id, connection);
-            // The seed chose the moment, so the test's end or another fault may cut the drain short.
+            // The seed chose the moment, so another fault or the test's end may cut it short.
             drain = RunChaos.inject(test, id, "drain: " + node.name(), StepOutcome.Ending.values());
             isDrainStarting = false;
         }

@@ -51,8 +51,10 @@ final class RunSession implements Sql.Session {
         List<Object> values = parameters == null
                 ? List.of(Null.NULL)
                 : Arrays.stream(parameters).map(RunSession::value).toList();
-        return sql.run(text, session == null ? null : session.node(), (node, address, answer) ->
-                connected(node, address).run(text, values, answer));
+        return sql.run(
+                text,
+                session == null ? null : session.node(),
+                (node, address, answer) -> connected(node, address).run(text, values, answer));
     }
 
     private NodeSession connected(SimNode node, String address) {

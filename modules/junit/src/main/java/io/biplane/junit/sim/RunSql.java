@@ -81,10 +81,9 @@ record RunSql(String virtualCluster) implements Sql {
     private StatementResult successOf(String sql, Object[] parameters) {
         StatementResult result = SqlResults.success(sql, run(sql, parameters));
         if (Statements.isForgotten(result)) {
-            throw RunningTest.mistake(
-                    new TestMistake(
-                            "'" + sql + "' would do nothing, as each call has a session of its"
-                                    + " own: use transaction(…), or session() for one that stays open"));
+            throw RunningTest.mistake(new TestMistake(
+                    "'" + sql + "' would do nothing, as each call has a session of its"
+                            + " own: use transaction(…), or session() for one that stays open"));
         }
         return result;
     }
@@ -107,8 +106,11 @@ record RunSql(String virtualCluster) implements Sql {
         SimCluster cluster = test.run().clusters().of(virtualCluster);
         String address = test.run().clusters().addressOf(virtualCluster);
         long endNanos = test.nowNanos() + PATIENCE_NANOS;
-        if (fixed == null && !test.runUntil(
-                () -> gateway(cluster, address).isPresent(), PATIENCE_NANOS, LATE_LOOK_NANOS)) {
+        if (fixed == null
+                && !test.runUntil(
+                        () -> gateway(cluster, address).isPresent(),
+                        PATIENCE_NANOS,
+                        LATE_LOOK_NANOS)) {
             throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
         }
         SimNode node = fixed != null ? fixed : gateway(cluster, address).orElseThrow();

@@ -29,7 +29,12 @@ final class AdminStatement {
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
 
     /** What it takes. */
-    sealed interface Command permits Connection, FromSession, Unanswered, OpenAdminSession.Run, OpenAdminSession.HangUp {}
+    sealed interface Command
+            permits Connection,
+                    FromSession,
+                    Unanswered,
+                    OpenAdminSession.Run,
+                    OpenAdminSession.HangUp {}
 
     @TraceName("admin-statement.connection")
     private record Connection(ConnectProtocol.ConnectReply reply) implements Command {}
@@ -105,7 +110,12 @@ final class AdminStatement {
                         Unanswered.class,
                         late -> late.route() instanceof RoutingTable.To
                                         && !late.route().equals(route.get())
-                                ? client.refused(context.getSelf(), failure(SqlState.CONNECTION_FAILURE, "connection reset by peer", ""))
+                                ? client.refused(
+                                        context.getSelf(),
+                                        failure(
+                                                SqlState.CONNECTION_FAILURE,
+                                                "connection reset by peer",
+                                                ""))
                                 : connecting(context, client, events, route))
                 .onMessage(Connection.class, connection -> {
                     look.cancel();
@@ -113,7 +123,9 @@ final class AdminStatement {
                         return client.connected(context.getSelf(), connected.session(), events);
                     }
                     ConnectProtocol.Refused refused = (ConnectProtocol.Refused) connection.reply();
-                    return client.refused(context.getSelf(), failure(state(refused.sqlState()), refused.message(), refused.hint()));
+                    return client.refused(
+                            context.getSelf(),
+                            failure(state(refused.sqlState()), refused.message(), refused.hint()));
                 })
                 .build();
     }
@@ -140,7 +152,8 @@ final class AdminStatement {
                         session.tell(SessionProtocol.Close.INSTANCE);
                         return Behaviors.stopped();
                     }
-                    request.result().accept(failure((SessionProtocol.Closed) message.event(), index + 1));
+                    request.result()
+                            .accept(failure((SessionProtocol.Closed) message.event(), index + 1));
                     return Behaviors.stopped();
                 })
                 .build();

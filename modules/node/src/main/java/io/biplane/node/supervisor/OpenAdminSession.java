@@ -28,7 +28,8 @@ final class OpenAdminSession implements AdminStatement.Client {
     private long lastId;
 
     @TraceName("admin-session.run")
-    record Run(String sql, List<Object> parameters, Consumer<StatementResult> result) implements Command {}
+    record Run(String sql, List<Object> parameters, Consumer<StatementResult> result)
+            implements Command {}
 
     @TraceName("admin-session.hang-up")
     enum HangUp implements Command {
@@ -60,7 +61,8 @@ final class OpenAdminSession implements AdminStatement.Client {
         return Behaviors.receive(Command.class)
                 .onMessage(Run.class, run -> {
                     unanswered.put(++lastId, run.result());
-                    session.tell(new SessionProtocol.Execute(lastId, run.sql(), run.parameters(), events));
+                    session.tell(new SessionProtocol.Execute(
+                            lastId, run.sql(), run.parameters(), events));
                     return Behaviors.same();
                 })
                 .onMessage(AdminStatement.FromSession.class, message -> onEvent(message.event()))
@@ -79,7 +81,8 @@ final class OpenAdminSession implements AdminStatement.Client {
 
     private Behavior<Command> onEvent(SessionProtocol.Event event) {
         if (event instanceof SessionProtocol.Reply reply) {
-            Optional.ofNullable(unanswered.remove(reply.requestId())).ifPresent(result -> result.accept(reply.result()));
+            Optional.ofNullable(unanswered.remove(reply.requestId()))
+                    .ifPresent(result -> result.accept(reply.result()));
             return Behaviors.same();
         }
         SessionProtocol.Closed closed = (SessionProtocol.Closed) event;

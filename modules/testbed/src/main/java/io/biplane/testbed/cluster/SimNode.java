@@ -413,8 +413,10 @@ public final class SimNode {
     public NodeSession openSession(String virtualCluster) {
         // By identity: the actor systems of two processes of a node are equal.
         Object own = process.orElse(null);
-        NodeSession session = new NodeSession(this, () -> process.isPresent() && process.get() == own);
-        process.ifPresent(system -> system.tell(new NodeCommand.OpenSession(virtualCluster, await(session::opened, () -> {}))));
+        NodeSession session =
+                new NodeSession(this, () -> process.isPresent() && process.get() == own);
+        process.ifPresent(system -> system.tell(
+                new NodeCommand.OpenSession(virtualCluster, await(session::opened, () -> {}))));
         return session;
     }
 
