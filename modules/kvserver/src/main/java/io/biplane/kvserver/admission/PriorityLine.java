@@ -43,8 +43,15 @@ final class PriorityLine<T> {
     /** The entry that is next; null if there is none. */
     @Nullable
     Entry<T> peek(long nowNanos) {
+        return peek(WorkPriority.BYPASS, nowNanos);
+    }
+
+    /** The same, of the entries whose priority is at most {@code highest}. */
+    @Nullable
+    Entry<T> peek(WorkPriority highest, long nowNanos) {
         Entry<T> best = null;
-        for (ArrayDeque<Entry<T>> line : lines) {
+        for (int i = highest.ordinal(); i < lines.size(); i++) {
+            ArrayDeque<Entry<T>> line = lines.get(i);
             Entry<T> head = line.peek();
             if (head != null && (best == null || head.precedes(best, nowNanos))) {
                 best = head;

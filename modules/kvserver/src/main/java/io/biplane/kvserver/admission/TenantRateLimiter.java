@@ -2,6 +2,8 @@ package io.biplane.kvserver.admission;
 
 import io.biplane.base.id.TenantId;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -29,7 +31,15 @@ final class TenantRateLimiter<T> {
     private record Priced<T>(T work, double cost) {}
 
     private static final class Bucket<T> {
-        private final PriorityLine<Priced<T>> line = new PriorityLine<>();
+        private final PriorityLine<Priced<T>> high = new PriorityLine<>();
+        private final PriorityLine<Priced<T>> others = new PriorityLine<>();
+
+        /**
+         * Units that the others get before high priority goes first again. Without this, the SQL
+         * servers' polls of their system tables can use up a low rate for good.
+         */
+        private double owed;
+
         /** Full at first, whatever the limit. */
         private double tokens = Double.MAX_VALUE;
 
@@ -39,6 +49,28 @@ final class TenantRateLimiter<T> {
             double earned = limit.rate() * Math.max(0, nowNanos - filledAtNanos) / SECOND_NANOS;
             tokens = Math.min(limit.burst(), tokens + earned);
             filledAtNanos = Math.max(filledAtNanos, nowNanos);
+        }
+
+        PriorityLine<Priced<T>> lineOf(WorkPriority priority) {
+            return priority == WorkPriority.HIGH ? high : others;
+        }
+
+        PriorityLine.@Nullable Entry<Priced<T>> peek(long nowNanos) {
+            return (high.isEmpty() || owed > 0 ? others : high).peek(nowNanos);
+        }
+
+        /** Removes the entry that {@link #peek} has returned, and takes its tokens. */
+        void remove(PriorityLine.Entry<Priced<T>> next, double cost, Limit limit) {
+            lineOf(next.priority()).remove(next);
+            tokens -= cost;
+            if (others.isEmpty()) {
+                owed = 0;
+            } else if (next.priority() == WorkPriority.HIGH) {
+                // At most a second's worth, so that a large commit holds up no heartbeat for long.
+                owed = Math.min(cost, limit.rate());
+            } else {
+                owed -= cost;
+            }
         }
 
         /** Zero or less if the work can pass. */
@@ -60,11 +92,11 @@ final class TenantRateLimiter<T> {
         Limit limit = limits.get();
         Bucket<T> bucket = buckets.computeIfAbsent(tenant, first -> new Bucket<>());
         bucket.fill(limit, nowNanos);
-        if (bucket.line.isEmpty() && bucket.missing(cost, limit) <= 0) {
+        if (bucket.peek(nowNanos) == null && bucket.missing(cost, limit) <= 0) {
             bucket.tokens -= cost;
             return true;
         }
-        bucket.line.add(new Priced<>(work, cost), priority, nowNanos);
+        bucket.lineOf(priority).add(new Priced<>(work, cost), priority, nowNanos);
         blocked++;
         return false;
     }
@@ -84,17 +116,15 @@ final class TenantRateLimiter<T> {
         List<T> due = new ArrayList<>();
         for (Bucket<T> bucket : buckets.values()) {
             bucket.fill(limit, nowNanos);
-            for (PriorityLine.Entry<Priced<T>> next = bucket.line.peek(nowNanos);
+            for (PriorityLine.Entry<Priced<T>> next = bucket.peek(nowNanos);
                     next != null;
-                    next = bucket.line.peek(nowNanos)) {
+                    next = bucket.peek(nowNanos)) {
                 Priced<T> priced = next.work();
-                if (!isFree.test(priced.work())) {
-                    if (bucket.missing(priced.cost(), limit) > 0) {
-                        break;
-                    }
-                    bucket.tokens -= priced.cost();
+                boolean pays = !isFree.test(priced.work());
+                if (pays && bucket.missing(priced.cost(), limit) > 0) {
+                    break;
                 }
-                bucket.line.remove(next);
+                bucket.remove(next, pays ? priced.cost() : 0, limit);
                 due.add(priced.work());
             }
         }
@@ -107,7 +137,7 @@ final class TenantRateLimiter<T> {
         Limit limit = limits.get();
         long deadline = Long.MAX_VALUE;
         for (Bucket<T> bucket : buckets.values()) {
-            PriorityLine.Entry<Priced<T>> next = bucket.line.peek(nowNanos);
+            PriorityLine.Entry<Priced<T>> next = bucket.peek(nowNanos);
             if (next != null) {
                 bucket.fill(limit, nowNanos);
                 double nanos =

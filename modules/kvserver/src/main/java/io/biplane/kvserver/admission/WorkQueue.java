@@ -2,11 +2,11 @@ package io.biplane.kvserver.admission;
 
 import io.biplane.kernel.host.CpuAccount;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,6 +17,10 @@ import java.util.Optional;
  * <p>Work for a transaction that has begun arrived with that transaction, so it goes before the
  * start of a new one. Otherwise each step of a statement would wait out the whole queue, holding
  * its locks.
+ *
+ * <p>Work of normal priority that has waited for {@link #STARVED_NANOS} alternates with high
+ * priority. The heartbeats of transactions that wait for a lock can fill a node by themselves, and
+ * would keep the lock's holder from its next statement for ever.
  */
 final class WorkQueue<T> {
     /**
@@ -46,8 +50,9 @@ final class WorkQueue<T> {
         private final CpuAccount account;
         private final PriorityLine<T> withSlot = new PriorityLine<>();
         private final PriorityLine<T> withoutSlot = new PriorityLine<>();
-        private final ArrayDeque<T> starts = new ArrayDeque<>();
+        private final PriorityLine<T> starts = new PriorityLine<>();
         private int overtakingTurns;
+        private boolean wasLastTurnHigh;
         /** The part of the account's time that does not count. */
         private long forgottenNanos;
 
@@ -66,6 +71,22 @@ final class WorkQueue<T> {
                     && (begun == WorkPriority.LOW
                             || (begun == WorkPriority.NORMAL
                                     && overtakingTurns >= OVERTAKING_TURNS_MAX));
+        }
+
+        /** The highest priority that may have the next turn. */
+        WorkPriority highest(boolean hasSlot, long nowNanos) {
+            boolean yields = wasLastTurnHigh
+                    && ((hasSlot && isStarved(withSlot, nowNanos))
+                            || isStarved(withoutSlot, nowNanos)
+                            || isStarved(starts, nowNanos));
+            return yields ? WorkPriority.NORMAL : WorkPriority.HIGH;
+        }
+
+        private boolean isStarved(PriorityLine<T> line, long nowNanos) {
+            PriorityLine.Entry<T> next = line.peek(WorkPriority.NORMAL, nowNanos);
+            return next != null
+                    && next.priorityAt(nowNanos) == WorkPriority.NORMAL
+                    && nowNanos - next.sinceNanos() >= STARVED_NANOS;
         }
 
         boolean isEmpty() {
@@ -89,7 +110,7 @@ final class WorkQueue<T> {
         switch (kind) {
             case BATCH -> tenant.withSlot.add(work, priority, nowNanos);
             case TASK -> tenant.withoutSlot.add(work, priority, nowNanos);
-            case START -> tenant.starts.add(work);
+            case START -> tenant.starts.add(work, WorkPriority.NORMAL, nowNanos);
         }
     }
 
@@ -116,24 +137,27 @@ final class WorkQueue<T> {
     }
 
     private T take(Tenant<T> tenant, boolean hasSlot, long nowNanos) {
-        PriorityLine.Entry<T> slotted = hasSlot ? tenant.withSlot.peek(nowNanos) : null;
-        PriorityLine.Entry<T> other = tenant.withoutSlot.peek(nowNanos);
+        WorkPriority highest = tenant.highest(hasSlot, nowNanos);
+        PriorityLine.Entry<T> slotted = hasSlot ? tenant.withSlot.peek(highest, nowNanos) : null;
+        PriorityLine.Entry<T> other = tenant.withoutSlot.peek(highest, nowNanos);
         boolean isOther = other != null && (slotted == null || other.precedes(slotted, nowNanos));
         PriorityLine.Entry<T> begun = isOther ? other : slotted;
-        T taken;
+        PriorityLine.Entry<T> taken;
         if (begun == null || tenant.startsBefore(begun.priorityAt(nowNanos))) {
-            taken = tenant.starts.remove();
+            taken = Objects.requireNonNull(tenant.starts.peek(nowNanos));
+            tenant.starts.remove(taken);
             tenant.overtakingTurns = 0;
         } else {
             (isOther ? tenant.withoutSlot : tenant.withSlot).remove(begun);
-            taken = begun.work();
+            taken = begun;
             tenant.overtakingTurns = tenant.starts.isEmpty() ? 0 : tenant.overtakingTurns + 1;
         }
         tenant.servedAtNanos = nowNanos;
+        tenant.wasLastTurnHigh = taken.priority() == WorkPriority.HIGH;
         if (tenant.isEmpty()) {
             waiting.remove(tenant);
         }
-        return taken;
+        return taken.work();
     }
 
     boolean isEmpty() {

@@ -6,6 +6,9 @@ import io.biplane.base.id.TenantId;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
+import java.util.List;
+
 class TenantRateLimiterTest {
     private static final long MILLI = 1_000_000L;
     private static final TenantId ONE = new TenantId(3);
@@ -30,6 +33,20 @@ class TenantRateLimiterTest {
         assertThat(limiter.takeDue(any -> false, due + 1)).containsExactly("c");
         assertThat(limiter.takeDue(any -> false, 201 * MILLI)).containsExactly("b");
         assertThat(limiter.deadlineNanos(201 * MILLI)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
+    void high_priority_leaves_half_of_the_rate_to_other_work() {
+        assertThat(pass("burst", WorkPriority.NORMAL, 2)).isTrue();
+        for (int i = 0; i < 10; i++) {
+            pass("poll", WorkPriority.HIGH, 2);
+            pass("read", WorkPriority.NORMAL, 1);
+        }
+        List<String> passed = new ArrayList<>();
+        for (int millis = 0; millis <= 850; millis++) {
+            passed.addAll(limiter.takeDue(any -> false, millis * MILLI));
+        }
+        assertThat(passed).containsExactly("poll", "read", "read", "poll", "read", "read");
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.kernel.host.CpuAccount;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.List;
 
@@ -58,6 +60,19 @@ class WorkQueueTest {
         queue.add(noisy, WorkPriority.NORMAL, WorkQueue.Kind.TASK, "begun", 1);
         assertThat(List.of(next(1), next(1), next(1), next(1)))
                 .containsExactly("first", "begun", "second", "low");
+    }
+
+    @ParameterizedTest
+    @EnumSource(WorkQueue.Kind.class)
+    void work_that_has_waited_a_second_alternates_with_high_priority(WorkQueue.Kind kind) {
+        queue.add(noisy, WorkPriority.NORMAL, kind, "a", 0);
+        queue.add(noisy, WorkPriority.NORMAL, kind, "b", 0);
+        for (int i = 0; i < 10; i++) {
+            queue.add(noisy, WorkPriority.HIGH, WorkQueue.Kind.BATCH, "high", 1);
+        }
+        long late = WorkQueue.STARVED_NANOS;
+        assertThat(List.of(next(1), next(1), next(late), next(late), next(late), next(late)))
+                .containsExactly("high", "high", "a", "high", "b", "high");
     }
 
     @Test
