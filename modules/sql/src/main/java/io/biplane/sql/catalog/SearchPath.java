@@ -10,11 +10,17 @@ import java.util.List;
  *
  * @param database the name of the current database, which may not exist
  * @param schemas those of {@code search_path}, which may not exist
+ * @param isPlain whether it has {@code public} and none of the system's schemas; computed once,
+ *     since every statement asks
  */
 @NullMarked
-public record SearchPath(String database, List<String> schemas) {
+public record SearchPath(String database, List<String> schemas, boolean isPlain) {
     public SearchPath {
         schemas = List.copyOf(schemas);
+    }
+
+    public SearchPath(String database, List<String> schemas) {
+        this(database, schemas, isPlain(schemas));
     }
 
     /** The schema {@code public} of a database. */
@@ -33,8 +39,7 @@ public record SearchPath(String database, List<String> schemas) {
                         .toList());
     }
 
-    /** Whether it has {@code public} and none of the system's schemas. */
-    public boolean isPlain() {
+    private static boolean isPlain(List<String> schemas) {
         return schemas.contains(Securable.SCHEMA)
                 && !schemas.contains("pg_catalog")
                 && !schemas.contains("information_schema")

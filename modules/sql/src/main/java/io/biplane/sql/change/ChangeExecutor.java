@@ -45,7 +45,9 @@ public final class ChangeExecutor {
         } else {
             rows = UpdateRun.delete((PhysicalPlan.Delete) change, run);
         }
-        return rows.flatMap(done -> run.writer().flush());
+        return rows.isComplete() && run.writer().isFlushed()
+                ? rows
+                : rows.flatMap(done -> run.writer().flush());
     }
 
     /** All parts read the tables as they were before the statement. Foreign keys come last. */

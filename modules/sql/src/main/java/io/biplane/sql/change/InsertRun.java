@@ -123,7 +123,7 @@ final class InsertRun {
         List<Object[]> rows = new ArrayList<>(proposed.size());
         for (Object[] row : proposed) {
             Key key = table.key(row);
-            if (seen.add(key)) {
+            if (proposed.size() == 1 || seen.add(key)) {
                 keys.add(key);
                 rows.add(row);
             } else if (action == ConflictAction.FAIL) {

@@ -32,7 +32,7 @@ final class TableWriter {
     private final ForeignKeyRun foreignKeys;
     private final KvTransaction transaction;
     private final EvalContext eval;
-    private final IndexWriter indexes;
+    private final Optional<IndexWriter> indexes;
     private final TreeSet<Key> left = new TreeSet<>();
     private final TreeMap<Key, Object[]> arriving = new TreeMap<>();
 
@@ -48,7 +48,7 @@ final class TableWriter {
         this.foreignKeys = foreignKeys;
         this.transaction = transaction;
         this.eval = context.eval();
-        this.indexes = new IndexWriter(table, target.partial(), context);
+        this.indexes = table.secondary().isEmpty() ? Optional.empty() : Optional.of(new IndexWriter(table, target.partial(), context));
     }
 
     /** Fails with 23502. */
@@ -119,15 +119,22 @@ final class TableWriter {
     }
 
     private void changed(Optional<Object[]> old, Optional<Object[]> row) {
-        indexes.change(old, row);
+        indexes.ifPresent(writer -> writer.change(old, row));
         foreignKeys.changed(table.descriptor().id(), old, row);
     }
 
     /** Writes what has waited; 23505 if a key or a unique value is taken. Called once. */
     Promise<Boolean> flush() {
-        return arriving.isEmpty()
-                ? indexes.write(transaction)
-                : move().flatMap(done -> indexes.write(transaction));
+        return arriving.isEmpty() ? writeIndexes() : move().flatMap(done -> writeIndexes());
+    }
+
+    /** Whether {@link #flush} has nothing to write. */
+    boolean isFlushed() {
+        return arriving.isEmpty() && indexes.isEmpty();
+    }
+
+    private Promise<Boolean> writeIndexes() {
+        return indexes.isPresent() ? indexes.get().write(transaction) : Promise.ready(true);
     }
 
     /** The new keys must be free, or be left by other rows. */

@@ -78,7 +78,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     @Override
     public SearchPath path() {
-        String text = variables.value("search_path");
+        String text = variables.searchPath();
         if (!text.equals(pathText) || !variables.database().equals(path.database())) {
             pathText = text;
             path = SearchPath.parse(variables.database(), text, user());

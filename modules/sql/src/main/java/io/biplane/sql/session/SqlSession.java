@@ -450,6 +450,12 @@ public final class SqlSession {
             return statement instanceof Statement.Commit ? commit(work) : runner.rollback(work);
         }
         checkUsable(current);
+        // First, because each failed test for an interface below costs a search.
+        if (statement instanceof Statement.Plannable) {
+            injectRetryError();
+            joinBatch();
+            return runner.run(current, parameters, work);
+        }
         if (statement instanceof Statement.Savepoint savepoint) {
             return savepoints.run(savepoint, work);
         }

@@ -56,6 +56,7 @@ public final class SessionVariables {
     /** What every statement asks for, as it is used. */
     private record Used(
             String database,
+            String searchPath,
             Distribution.Mode distributionMode,
             boolean isReadOnly,
             long workmemBytes,
@@ -173,6 +174,7 @@ public final class SessionVariables {
                 Distribution.Mode.valueOf(value("distsql").toUpperCase(Locale.ROOT));
         return new Used(
                 value(DATABASE),
+                value("search_path"),
                 // Other instances know how text is written as long as nobody has changed that.
                 text == TextSettings.DEFAULT ? mode : Distribution.Mode.OFF,
                 areWritesForbidden || isOn("default_transaction_read_only"),
@@ -210,6 +212,11 @@ public final class SessionVariables {
     /** The name of the current database, which may not exist. */
     public String database() {
         return used.database();
+    }
+
+    /** The text of {@code search_path}. */
+    public String searchPath() {
+        return used.searchPath();
     }
 
     /** What a statement may hold. */
