@@ -251,6 +251,10 @@ final class FunctionBinder {
         if (ArrayFunctions.NAMES.contains(call.name())) {
             return ofArray(call, arguments);
         }
+        if (call.name().equals(SetFunction.UNNEST) && arguments.size() > 1) {
+            // That form exists only in FROM.
+            throw undefined(call, arguments);
+        }
         Optional<Scalar> set = setCall(call).map(rows -> aggregates.rowsOf(rows, call.position()));
         if (set.isPresent()) {
             return set.get();
@@ -313,11 +317,11 @@ final class FunctionBinder {
 
     /** The call as one that gives rows, if there is such a function; 42883 if it takes others. */
     Optional<Rel.SetCall> setCall(Expr.FunctionCall call) {
-        if (SetFunction.isOfArray(call.name()) && call.arguments().size() == 1) {
-            Scalar array = exprs.bind(call.arguments().get(0));
-            SetFunction function = SetFunction.ofArray(call.name(), array.type())
-                    .orElseThrow(() -> undefined(call, List.of(array)));
-            return Optional.of(new Rel.SetCall(function, List.of(array)));
+        if (SetFunction.isOfArray(call.name())) {
+            List<Scalar> arrays = exprs.bind(call.arguments());
+            SetFunction function = SetFunction.ofArray(call.name(), arrays.stream().map(Scalar::type).toList())
+                    .orElseThrow(() -> undefined(call, arrays));
+            return Optional.of(new Rel.SetCall(function, arrays));
         }
         List<SetFunction> overloads = SetFunction.overloads(call.name());
         if (overloads.isEmpty()) {

@@ -176,8 +176,8 @@ final class ScalarCodec {
     static SetFunction setFunction(PlanReader in) {
         String name = in.text();
         List<SqlType> parameters = in.list(PlanReader::type);
-        Optional<SetFunction> found = SetFunction.isOfArray(name) && parameters.size() == 1
-                ? SetFunction.ofArray(name, parameters.get(0))
+        Optional<SetFunction> found = SetFunction.isOfArray(name)
+                ? SetFunction.ofArray(name, parameters)
                 : SetFunction.overloads(name).stream()
                         .filter(function -> function.parameters().equals(parameters))
                         .findFirst();

@@ -4,7 +4,6 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
-import io.biplane.sql.types.Null;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -76,11 +75,7 @@ final class ProjectSetOperator implements Operator {
     }
 
     private Call call(Object[] row) {
-        Object[] values = PlanOperators.evaluate(arguments, row, context);
-        boolean hasNull = Arrays.asList(values).contains(Null.NULL);
-        return new Call(
-                row,
-                hasNull ? Collections.emptyIterator() : plan.function().body().rows(values));
+        return new Call(row, plan.function().rows(PlanOperators.evaluate(arguments, row, context)));
     }
 
     private Object[] wide(Call call) {

@@ -10,12 +10,14 @@ import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A function whose result is rows, for FROM. Two are equal if they have the same signature.
@@ -23,7 +25,7 @@ import java.util.TreeMap;
  * @param parameters types of the arguments
  * @param columns types of the rows it gives
  * @param names of the columns, none if the only one is called as the function is
- * @param body makes the rows, one at a time, of arguments that are not NULL; a NULL gives none
+ * @param body makes the rows, one at a time, for {@link #rows}
  */
 public record SetFunction(
         String name,
@@ -120,9 +122,12 @@ public record SetFunction(
         return name.equals(UNNEST) || name.equals(EXPAND);
     }
 
-    /** The function that takes apart {@code array}; empty if it is none. */
-    public static Optional<SetFunction> ofArray(String name, SqlType array) {
-        return name.equals(UNNEST) ? unnest(array) : expand(array);
+    /** The function that takes apart {@code arrays}; empty if it has no such signature. */
+    public static Optional<SetFunction> ofArray(String name, List<SqlType> arrays) {
+        if (name.equals(UNNEST)) {
+            return unnest(arrays);
+        }
+        return arrays.size() == 1 ? expand(arrays.get(0)) : Optional.empty();
     }
 
     /** Each element, a number, with its place. Source: PostgreSQL's {@code information_schema}. */
@@ -148,17 +153,40 @@ public record SetFunction(
         return rows.iterator();
     }
 
-    private static Optional<SetFunction> unnest(SqlType array) {
-        return array.kind()
-                .element()
-                .map(element -> new SetFunction(
-                        UNNEST,
-                        List.of(array.base()),
-                        List.of(SqlType.of(element)),
-                        arguments -> ((SqlArray) arguments[0])
-                                .elements().stream()
-                                        .map(value -> new Object[] {value})
-                                        .iterator()));
+    /** One column for each array. */
+    private static Optional<SetFunction> unnest(List<SqlType> arrays) {
+        List<SqlType> columns = arrays.stream()
+                .flatMap(array -> array.kind().element().stream())
+                .map(SqlType::of)
+                .toList();
+        if (arrays.isEmpty() || columns.size() < arrays.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(new SetFunction(
+                UNNEST,
+                arrays.stream().map(SqlType::base).toList(),
+                columns,
+                arrays.size() == 1 ? List.of() : Collections.nCopies(arrays.size(), UNNEST),
+                SetFunction::zipped));
+    }
+
+    /** Short arrays are padded with NULLs, and a NULL array counts as empty. */
+    private static Iterator<Object[]> zipped(Object[] arrays) {
+        List<List<Object>> columns = Arrays.stream(arrays)
+                .map(array -> array instanceof SqlArray some ? some.elements() : List.of())
+                .toList();
+        return IntStream.range(0, columns.stream().mapToInt(List::size).max().orElseThrow())
+                .mapToObj(i -> columns.stream()
+                        .map(column -> i < column.size() ? column.get(i) : Null.NULL)
+                        .toArray())
+                .iterator();
+    }
+
+    /** The rows of one call. A NULL argument gives none, except to {@code unnest}. */
+    public Iterator<Object[]> rows(Object[] arguments) {
+        return !name.equals(UNNEST) && Arrays.asList(arguments).contains(Null.NULL)
+                ? Collections.emptyIterator()
+                : body.rows(arguments);
     }
 
     private SetFunction(String name, List<SqlType> parameters, List<SqlType> columns, Body body) {
