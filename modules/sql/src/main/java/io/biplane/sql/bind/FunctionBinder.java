@@ -319,7 +319,8 @@ final class FunctionBinder {
     Optional<Rel.SetCall> setCall(Expr.FunctionCall call) {
         if (SetFunction.isOfArray(call.name())) {
             List<Scalar> arrays = exprs.bind(call.arguments());
-            SetFunction function = SetFunction.ofArray(call.name(), arrays.stream().map(Scalar::type).toList())
+            SetFunction function = SetFunction.ofArray(
+                            call.name(), arrays.stream().map(Scalar::type).toList())
                     .orElseThrow(() -> undefined(call, arrays));
             return Optional.of(new Rel.SetCall(function, arrays));
         }

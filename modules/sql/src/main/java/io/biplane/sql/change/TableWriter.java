@@ -48,7 +48,9 @@ final class TableWriter {
         this.foreignKeys = foreignKeys;
         this.transaction = transaction;
         this.eval = context.eval();
-        this.indexes = table.secondary().isEmpty() ? Optional.empty() : Optional.of(new IndexWriter(table, target.partial(), context));
+        this.indexes = table.secondary().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new IndexWriter(table, target.partial(), context));
     }
 
     /** Fails with 23502. */

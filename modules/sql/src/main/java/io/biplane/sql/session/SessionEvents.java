@@ -55,8 +55,7 @@ final class SessionEvents {
 
     /** Logs {@code statement} if it succeeds; within a transaction, once that commits. */
     Promise<StatementResult> after(Statement statement, Promise<StatementResult> running) {
-        if (statement instanceof Statement.Session
-                || controlPlane.eventSink().isEmpty()) {
+        if (statement instanceof Statement.Session || controlPlane.eventSink().isEmpty()) {
             return running;
         }
         EventSink sink = controlPlane.eventSink().orElseThrow();
