@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.biplane.jdbc.agent.OtherRun;
+
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -423,6 +425,114 @@ public final class Programs {
                 () -> CompletableFuture.runAsync(
                                 () -> {}, CompletableFuture.delayedExecutor(8, SECONDS))
                         .get());
+        return "";
+    }
+
+    /** Threads hold something without a gap, and the caller must still get it within 10 s. */
+    private static void getsItsTurn(int threads, Action hold, Callable<Boolean> tries)
+            throws Exception {
+        AtomicBoolean isOver = new AtomicBoolean();
+        List<Thread> busy = new ArrayList<>();
+        for (int i = 0; i < threads; i++) {
+            busy.add(started(() -> {
+                while (!isOver.get()) {
+                    hold.run();
+                }
+            }));
+            Thread.sleep(300);
+        }
+        boolean hasGot = tries.call();
+        isOver.set(true);
+        for (Thread thread : busy) {
+            thread.join();
+        }
+        assertThat(hasGot).isTrue();
+    }
+
+    private static Action holding(Lock lock) {
+        return () -> {
+            lock.lock();
+            Thread.sleep(1_000);
+            assertThat(tries(lock).call()).as("reentrant").isTrue();
+            lock.unlock();
+        };
+    }
+
+    private static Callable<Boolean> tries(Lock lock) {
+        return () -> {
+            boolean isLocked = lock.tryLock(10, SECONDS);
+            if (isLocked) {
+                lock.unlock();
+            }
+            return isLocked;
+        };
+    }
+
+    public static Object fair_locks() throws Exception {
+        Lock lock = new ReentrantLock(true);
+        getsItsTurn(3, holding(lock), tries(lock));
+        ReadWriteLock both = new ReentrantReadWriteLock(true);
+        getsItsTurn(2, holding(both.writeLock()), tries(both.readLock()));
+        return "";
+    }
+
+    public static Object a_writer_among_readers() throws Exception {
+        ReadWriteLock both = new ReentrantReadWriteLock();
+        getsItsTurn(3, holding(both.readLock()), tries(both.writeLock()));
+        return "";
+    }
+
+    public static Object fair_semaphores() throws Exception {
+        Semaphore permits = new Semaphore(2, true);
+        getsItsTurn(
+                3,
+                () -> {
+                    permits.acquire();
+                    Thread.sleep(1_000);
+                    permits.release();
+                },
+                () -> {
+                    boolean hasGot = permits.tryAcquire(2, 10, SECONDS);
+                    permits.release(hasGot ? 2 : 0);
+                    return hasGot;
+                });
+        return "";
+    }
+
+    public static Object calls_of_super() throws Exception {
+        @SuppressWarnings("serial")
+        class Doubling extends LinkedBlockingQueue<Integer> {
+            @Override
+            public void put(Integer item) throws InterruptedException {
+                putPlain(2 * item);
+            }
+
+            void putPlain(int item) throws InterruptedException {
+                super.put(item);
+            }
+
+            Integer take(int increment) throws InterruptedException {
+                return super.take() + increment;
+            }
+        }
+        Doubling queue = new Doubling();
+        started(() -> queue.put(3));
+        assertThat(queue.take(1)).isEqualTo(7);
+        return "";
+    }
+
+    /** Another run takes the lock, for which a thread of this one waits, when it is released. */
+    public static Object a_lock_shared_with_another_run() throws Exception {
+        ReentrantLock lock = new ReentrantLock();
+        lock.lock();
+        Thread waiter = started(() -> {
+            lock.lock();
+            lock.unlock();
+        });
+        Thread.sleep(1);
+        lock.unlock();
+        OtherRun.holdUntilContended(lock);
+        waiter.join();
         return "";
     }
 

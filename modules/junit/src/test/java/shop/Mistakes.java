@@ -1,6 +1,7 @@
 package shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Nodes;
@@ -10,6 +11,7 @@ import io.biplane.junit.sim.SimClock;
 
 import java.sql.Connection;
 import java.util.Calendar;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 
@@ -50,6 +52,18 @@ public class Mistakes {
                     return null;
                 })
                 .get();
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Nodes(1)
+    void drops_a_future(DataSource db, ExecutorService threads) {
+        assertThatThrownBy(threads.submit(() -> assertThat("retrieved").isEmpty())::get);
+        threads.submit(() -> assertThat("dropped").hasSize((int) Orders.number(db, "SELECT 1")));
+    }
+
+    @BiplaneTest(seeds = 1)
+    void drops_an_asynchronous_task(ExecutorService threads) {
+        CompletableFuture.runAsync(() -> assertThat("dropped").isEmpty(), threads);
     }
 
     @BiplaneTest(seeds = 1)

@@ -134,6 +134,15 @@ class ApplicationTest {
     }
 
     @Test
+    void an_assertion_in_a_dropped_future_fails_the_test() {
+        assertThat(failure("drops_a_future", "biplane.seed", "1"))
+                .contains("\"dropped\"", "AssertionError at Mistakes.java")
+                .doesNotContain("retrieved");
+        assertThat(failure("drops_an_asynchronous_task"))
+                .contains("a future that is never checked");
+    }
+
+    @Test
     void a_deadlock_fails_with_the_stacks() {
         assertThat(failure("deadlocks", "biplane.seed", "1"))
                 .contains(

@@ -20,9 +20,16 @@ public final class Agent implements ClassFileTransformer {
     private static final List<String> LIBRARIES =
             List.of("org/postgresql/", "com/zaxxer/hikari/", "org/flywaydb/", "org/hibernate/");
 
-    /** The simulator and what it runs on. */
-    private static final List<String> NEVER =
-            List.of("io/biplane/", "akka/", "scala/", "org/objectweb/asm/");
+    /**
+     * The simulator and what it runs on, and pgjdbc's cleaner: its thread serves the whole JVM and
+     * waits for the garbage collector.
+     */
+    private static final List<String> NEVER = List.of(
+            "io/biplane/",
+            "akka/",
+            "scala/",
+            "org/objectweb/asm/",
+            "org/postgresql/util/LazyCleaner");
 
     private static volatile @Nullable Agent installed;
 

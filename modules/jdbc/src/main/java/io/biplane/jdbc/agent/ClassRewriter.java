@@ -18,6 +18,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 import java.lang.invoke.LambdaMetafactory;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -37,21 +39,23 @@ final class ClassRewriter extends ClassVisitor {
 
     private static final int GENERATED = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
 
+    private final ClassReader original;
     private final Replacements replacements;
     private String className = "";
     private int version;
     private boolean isInterface;
     private int bridges;
 
-    private ClassRewriter(ClassVisitor next, Replacements replacements) {
+    private ClassRewriter(ClassReader original, ClassVisitor next, Replacements replacements) {
         super(Opcodes.ASM9, next);
+        this.original = original;
         this.replacements = replacements;
     }
 
     static byte[] rewrite(byte[] classFile, ClassLoader loader) {
         ClassReader reader = new ClassReader(classFile);
         ClassWriter writer = new ClassWriter(reader, 0);
-        reader.accept(new ClassRewriter(writer, new Replacements(loader)), 0);
+        reader.accept(new ClassRewriter(reader, writer, new Replacements(loader)), 0);
         return writer.toByteArray();
     }
 
@@ -96,7 +100,27 @@ final class ClassRewriter extends ClassVisitor {
         } else if (name.equals("<clinit>")) {
             out = new Initializer(out);
         }
-        return new CallSites(out, name);
+        return new CallSites(out);
+    }
+
+    /** Whether the class has a method with the name and descriptor of a call. */
+    private boolean declares(Call call) {
+        Set<String> declared = new TreeSet<>();
+        original.accept(
+                new ClassVisitor(Opcodes.ASM9) {
+                    @Override
+                    public @Nullable MethodVisitor visitMethod(
+                            int access,
+                            String name,
+                            String descriptor,
+                            @Nullable String signature,
+                            String @Nullable [] exceptions) {
+                        declared.add(name + descriptor);
+                        return null;
+                    }
+                },
+                ClassReader.SKIP_CODE);
+        return declared.contains(call.name() + call.descriptor());
     }
 
     /** Adds a static method to the class, and returns its call. */
@@ -112,11 +136,8 @@ final class ClassRewriter extends ClassVisitor {
     }
 
     private final class CallSites extends MethodVisitor {
-        private final String methodName;
-
-        CallSites(MethodVisitor next, String methodName) {
+        CallSites(MethodVisitor next) {
             super(Opcodes.ASM9, next);
-            this.methodName = methodName;
         }
 
         @Override
@@ -139,10 +160,10 @@ final class ClassRewriter extends ClassVisitor {
                 int opcode, String owner, String name, String descriptor, boolean onInterface) {
             Call call = new Call(opcode, owner, name, descriptor, onInterface);
             boolean isSuperCall = opcode == Opcodes.INVOKESPECIAL && !call.isConstructor();
-            // A hook calls the overriding method, so that method's call of super must stay.
-            Replacement replacement =
-                    isSuperCall && name.equals(methodName) ? null : replacements.of(call);
-            if (replacement instanceof Inline inline) {
+            Replacement replacement = replacements.of(call);
+            // A hook would call the overriding method, so a call of super must stay if there is
+            // one.
+            if (replacement instanceof Inline inline && !(isSuperCall && declares(call))) {
                 inline.code().accept(mv);
             } else if (replacement instanceof Bridged bridged && !isSuperCall && canBridge(call)) {
                 bridge(call.asStatic(Type.getObjectType(owner)), bridged.body()).emit(mv);
@@ -191,7 +212,7 @@ final class ClassRewriter extends ClassVisitor {
         }
 
         private void forward(Call call, Bridge bridge) {
-            MethodVisitor rewritten = new CallSites(bridge.code(), "");
+            MethodVisitor rewritten = new CallSites(bridge.code());
             if (call.isConstructor()) {
                 rewritten.visitTypeInsn(Opcodes.NEW, call.owner());
                 rewritten.visitInsn(Opcodes.DUP);

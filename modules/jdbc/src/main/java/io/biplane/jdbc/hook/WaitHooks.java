@@ -1,5 +1,6 @@
 package io.biplane.jdbc.hook;
 
+import io.biplane.jdbc.substitute.FairWaits;
 import io.biplane.jdbc.substitute.QueueWaits;
 import io.biplane.jdbc.thread.AppThread;
 import io.biplane.jdbc.thread.Monitors;
@@ -14,6 +15,7 @@ import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Monitors, latches, semaphores and blocking queues. */
 public final class WaitHooks {
@@ -104,13 +106,14 @@ public final class WaitHooks {
 
     @Replaces
     public static void acquireUninterruptibly(Semaphore semaphore) {
-        Waits.uninterruptibly(PERMIT, () -> semaphore.availablePermits() >= 1, Waits.FOREVER);
+        awaitPermits(semaphore, 1, isFree -> Waits.uninterruptibly(PERMIT, isFree, Waits.FOREVER));
         semaphore.acquireUninterruptibly();
     }
 
     @Replaces
     public static void acquireUninterruptibly(Semaphore semaphore, int permits) {
-        Waits.uninterruptibly(PERMIT, () -> semaphore.availablePermits() >= permits, Waits.FOREVER);
+        awaitPermits(
+                semaphore, permits, isFree -> Waits.uninterruptibly(PERMIT, isFree, Waits.FOREVER));
         semaphore.acquireUninterruptibly(permits);
     }
 
@@ -130,7 +133,16 @@ public final class WaitHooks {
 
     private static boolean awaitPermits(Semaphore semaphore, int permits, long timeoutNanos)
             throws InterruptedException {
-        return Waits.until(PERMIT, () -> semaphore.availablePermits() >= permits, timeoutNanos);
+        return awaitPermits(
+                semaphore, permits, isFree -> Waits.until(PERMIT, isFree, timeoutNanos));
+    }
+
+    private static <E extends Exception> boolean awaitPermits(
+            Semaphore semaphore, int permits, FairWaits.Waiting<E> waiting) throws E {
+        BooleanSupplier isFree = () -> semaphore.availablePermits() >= permits;
+        return AppThread.current() != null && semaphore.isFair()
+                ? FairWaits.await(semaphore, false, isFree, waiting)
+                : waiting.until(isFree);
     }
 
     @Replaces

@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import io.biplane.jdbc.substitute.FairWaits.Waiting;
 import io.biplane.jdbc.thread.Clocks;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
@@ -10,7 +11,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /** A condition of a simulated lock. Waiters are signalled in the order in which they came. */
@@ -21,10 +21,6 @@ final class SimCondition implements Condition {
     private final IntSupplier holdCount;
     private final Condition real;
     private final Queue<Thread> waiters = new ConcurrentLinkedQueue<>();
-
-    private interface Waiting<E extends Exception> {
-        boolean until(BooleanSupplier isSignalled) throws E;
-    }
 
     SimCondition(Lock lock, IntSupplier holdCount, Condition real) {
         this.lock = lock;

@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 
 import java.util.concurrent.Callable;
@@ -10,6 +11,8 @@ import java.util.concurrent.TimeoutException;
 
 /** The result of a task, which waits in virtual time even if its caller is not rewritten. */
 public class SimFutureTask<V> extends FutureTask<V> {
+    private volatile Runnable markRetrieved = () -> {};
+
     public SimFutureTask(Callable<V> task) {
         super(task);
     }
@@ -18,9 +21,20 @@ public class SimFutureTask<V> extends FutureTask<V> {
         super(task, result);
     }
 
+    /** A failed assertion fails the test even if nobody asks for the result. */
+    @Override
+    protected void setException(Throwable thrown) {
+        Turns turns = Turns.current();
+        if (turns != null && thrown instanceof AssertionError failed && !isCancelled()) {
+            markRetrieved = turns.keepUnretrieved(failed);
+        }
+        super.setException(thrown);
+    }
+
     @Override
     public V get() throws InterruptedException, ExecutionException {
         Waits.until("a future", this::isDone);
+        markRetrieved.run();
         return super.get();
     }
 
@@ -30,6 +44,7 @@ public class SimFutureTask<V> extends FutureTask<V> {
         if (!Waits.until("a future", this::isDone, unit.toNanos(timeout))) {
             throw new TimeoutException();
         }
+        markRetrieved.run();
         return super.get(timeout, unit);
     }
 }

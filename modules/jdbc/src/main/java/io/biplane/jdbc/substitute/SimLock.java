@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import io.biplane.jdbc.substitute.FairWaits.Waiting;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 
@@ -19,23 +20,19 @@ public class SimLock extends ReentrantLock {
 
     @Override
     public void lock() {
-        if (isContended()) {
-            Waits.uninterruptibly(describe(), () -> !isLocked(), Waits.FOREVER);
-        }
+        await(isFree -> Waits.uninterruptibly(describe(), isFree, Waits.FOREVER));
         super.lock();
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        if (isContended()) {
-            Waits.until(describe(), () -> !isLocked());
-        }
+        await(isFree -> Waits.until(describe(), isFree, Waits.FOREVER));
         super.lockInterruptibly();
     }
 
     @Override
     public boolean tryLock(long timeout, TimeUnit unit) throws InterruptedException {
-        return (!isContended() || Waits.until(describe(), () -> !isLocked(), unit.toNanos(timeout)))
+        return await(isFree -> Waits.until(describe(), isFree, unit.toNanos(timeout)))
                 && super.tryLock(timeout, unit);
     }
 
@@ -56,14 +53,20 @@ public class SimLock extends ReentrantLock {
                 : super.getWaitQueueLength(condition);
     }
 
-    /** A thread of another run may hold a static lock. Waiting for it must not affect this run. */
-    private boolean isContended() {
-        Thread owner = getOwner();
-        if (owner == null || owner == Thread.currentThread()) {
-            return false;
+    private <E extends Exception> boolean await(Waiting<E> waiting) throws E {
+        if (isHeldByCurrentThread()) {
+            return true;
         }
-        Turns turns = Turns.current();
-        return turns != null && turns.find(owner) != null;
+        return isFair()
+                ? FairWaits.await(this, false, this::isFreeInRun, waiting)
+                : isFreeInRun() || waiting.until(this::isFreeInRun);
+    }
+
+    /** A thread of another run may hold a static lock. Waiting for it must not affect this run. */
+    private boolean isFreeInRun() {
+        Thread owner = getOwner();
+        Turns turns = owner == null ? null : Turns.current();
+        return turns == null || turns.find(owner) == null;
     }
 
     private String describe() {

@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import io.biplane.jdbc.substitute.FairWaits.Waiting;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 
@@ -35,14 +36,19 @@ public class SimReadWriteLock extends ReentrantReadWriteLock {
         return writing;
     }
 
+    /** Both kinds of lock are fair, since even the unfair one lets no new reader pass a writer. */
+    private <E extends Exception> boolean await(boolean isForWriting, Waiting<E> waiting) throws E {
+        boolean isReentrant =
+                isWriteLockedByCurrentThread() || !isForWriting && getReadHoldCount() > 0;
+        return isReentrant || FairWaits.await(this, !isForWriting, isFree(isForWriting), waiting);
+    }
+
     /** True while no other thread of the caller's run keeps the caller from locking. */
     private BooleanSupplier isFree(boolean isForWriting) {
         Turns turns = Turns.current();
-        Thread me = Thread.currentThread();
         return () -> {
             Thread writer = getOwner();
             return turns == null
-                    || writer == me
                     || turns.find(writer) == null
                             && !(isForWriting
                                     && readers.stream().anyMatch(one -> turns.find(one) != null));
@@ -59,14 +65,14 @@ public class SimReadWriteLock extends ReentrantReadWriteLock {
 
         @Override
         public void lock() {
-            Waits.uninterruptibly(WHAT, isFree(false), Waits.FOREVER);
+            await(false, isFree -> Waits.uninterruptibly(WHAT, isFree, Waits.FOREVER));
             super.lock();
             noteHold();
         }
 
         @Override
         public void lockInterruptibly() throws InterruptedException {
-            Waits.until(WHAT, isFree(false));
+            await(false, isFree -> Waits.until(WHAT, isFree, Waits.FOREVER));
             super.lockInterruptibly();
             noteHold();
         }
@@ -78,7 +84,7 @@ public class SimReadWriteLock extends ReentrantReadWriteLock {
 
         @Override
         public boolean tryLock(long timeout, TimeUnit unit) throws InterruptedException {
-            return Waits.until(WHAT, isFree(false), unit.toNanos(timeout))
+            return await(false, isFree -> Waits.until(WHAT, isFree, unit.toNanos(timeout)))
                     && super.tryLock(timeout, unit)
                     && noteHold();
         }
@@ -104,19 +110,19 @@ public class SimReadWriteLock extends ReentrantReadWriteLock {
 
         @Override
         public void lock() {
-            Waits.uninterruptibly(WHAT, isFree(true), Waits.FOREVER);
+            await(true, isFree -> Waits.uninterruptibly(WHAT, isFree, Waits.FOREVER));
             super.lock();
         }
 
         @Override
         public void lockInterruptibly() throws InterruptedException {
-            Waits.until(WHAT, isFree(true));
+            await(true, isFree -> Waits.until(WHAT, isFree, Waits.FOREVER));
             super.lockInterruptibly();
         }
 
         @Override
         public boolean tryLock(long timeout, TimeUnit unit) throws InterruptedException {
-            return Waits.until(WHAT, isFree(true), unit.toNanos(timeout))
+            return await(true, isFree -> Waits.until(WHAT, isFree, unit.toNanos(timeout)))
                     && super.tryLock(timeout, unit);
         }
 

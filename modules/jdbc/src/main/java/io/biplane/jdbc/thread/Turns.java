@@ -39,6 +39,7 @@ public final class Turns {
     private final Map<Thread, AppThread> known = new IdentityHashMap<>();
     private final Map<Object, Object> locals = new IdentityHashMap<>();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    private final List<Throwable> unretrieved = new CopyOnWriteArrayList<>();
 
     private volatile AppThread holder;
     private volatile long progress;
@@ -109,6 +110,19 @@ public final class Turns {
         if (!isEnding) {
             failures.add(failure);
         }
+    }
+
+    /** Keeps a task's failed assertion in {@link #unretrieved} until the result is run. */
+    public Runnable keepUnretrieved(AssertionError failed) {
+        if (!isEnding) {
+            unretrieved.add(failed);
+        }
+        return () -> unretrieved.remove(failed);
+    }
+
+    /** The failed assertions in futures whose result nobody has asked for. */
+    public List<Throwable> unretrieved() {
+        return List.copyOf(unretrieved);
     }
 
     /** Starts a new thread as an application thread. The caller keeps its turn. */
@@ -292,7 +306,8 @@ public final class Turns {
         if (isStalled) {
             throw stuck("deadlock: only daemon threads have run for " + STALL_NANOS / 1_000_000_000L
                     + " s of virtual time. If a thread waits for the database, look for an open"
-                    + " transaction or an unhealed fault, or set socketTimeout");
+                    + " transaction or an unhealed fault, or set socketTimeout. If daemons do the"
+                    + " work, wait for them with a timeout");
         }
         isSignalled = false;
         long stall = isForegroundTimed ? Waits.FOREVER : foregroundNanos + STALL_NANOS;

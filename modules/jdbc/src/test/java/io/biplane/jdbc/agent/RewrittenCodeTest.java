@@ -186,6 +186,20 @@ class RewrittenCodeTest {
         assertThat((Instant) call("outside_a_run")).isAfterOrEqualTo(before);
     }
 
+    /** In pgjdbc 42.7.7 its thread would keep the turn, and every test would fail. */
+    @Test
+    void the_cleaner_of_pgjdbc_is_not_rewritten() throws IOException {
+        assertThat(transformed("org/postgresql/util/LazyCleaner")).isNull();
+        assertThat(transformed("org/postgresql/util/SharedTimer")).isNotNull();
+    }
+
+    private static byte[] transformed(String name) throws IOException {
+        ClassLoader loader = Agent.class.getClassLoader();
+        try (InputStream in = loader.getResourceAsStream(name + ".class")) {
+            return new Agent("").transform(loader, name, null, null, in.readAllBytes());
+        }
+    }
+
     @Test
     void without_the_agent_the_message_has_the_arg_line() {
         assertThat(Agent.problem(sample.Programs.class, "1.2").orElseThrow())

@@ -142,7 +142,7 @@ record ClassCode(String name, List<String> parents, Map<String, Code> methods) {
     private static final class Body extends MethodVisitor {
         private static final Pattern TAKES_CALLBACK =
                 Pattern.compile("java/util/concurrent/(CompletionStage|CompletableFuture)"
-                        + "\\.(then|whenComplete|handle|exceptionally).*");
+                        + "\\.(runAsync|supplyAsync|then|whenComplete|handle|exceptionally).*");
 
         private final List<Reference> references;
         private final String file;

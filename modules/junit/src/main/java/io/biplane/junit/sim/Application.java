@@ -132,7 +132,7 @@ final class Application implements VirtualTime, Sockets.Listener {
         test.trace().noteConnections(report.text());
         sockets.closeAll();
         // A misuse or a thread's exception is often why the test itself has failed.
-        thrown.ifPresent(failures::add);
+        thrown.ifPresentOrElse(failures::add, () -> failures.addAll(turns.unretrieved()));
         return AlsoFailed.firstOf(failures);
     }
 
