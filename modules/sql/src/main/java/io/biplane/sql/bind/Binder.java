@@ -16,13 +16,16 @@ import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SessionNeed;
+import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.typing.Parameters;
 import io.biplane.sql.typing.UserTypes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Binds statements against a catalog snapshot. */
@@ -142,6 +145,20 @@ public final class Binder {
                 new Parameters(0, List.of()));
     }
 
+    /**
+     * The column's DEFAULT as a session computes it, if that is one value for all rows of a
+     * statement, and another session may compute another.
+     */
+    public static Optional<Scalar> defaultOfSession(
+            ColumnDescriptor column, TextSettings settings) {
+        return column.defaultSql()
+                .map(sql -> ChangeBinder.bindDefault(
+                        ChangeBinder.parse(sql), column, new Parameters(0, List.of(), settings)))
+                .filter(value -> !Scalars.any(value, Scalars::isVolatile)
+                        && (Scalars.any(value, Evaluator::isOfSession)
+                                || !value.equals(columnDefault(column))));
+    }
+
     /** The predicate of one of {@code table}'s indexes, over its columns. */
     public static Scalar indexPredicate(TableDescriptor table, String sql) {
         return indexPredicate(table, ChangeBinder.parse(sql), new Parameters(0, List.of()));
@@ -196,6 +213,9 @@ public final class Binder {
         Scalar bound = exprs.bind(expr);
         return exprs.coercion()
                 .implicit(bound, type, expr.position())
+                .or(() -> Types.conversion(bound.type().kind(), type.kind())
+                        .filter(found -> found.context() != Conversion.Context.EXPLICIT)
+                        .map(found -> new Scalar.Cast(bound, type.base(), true)))
                 .orElseThrow(() -> new SqlException(
                         SqlState.DATATYPE_MISMATCH,
                         "expected parameter of type " + type.kind().sqlName() + ", found type "

@@ -14,6 +14,7 @@ import io.biplane.sql.scalar.RegularExpression;
 import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
+import io.biplane.sql.scalar.SharedOperands;
 import io.biplane.sql.scalar.SimpleCase;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
@@ -489,15 +490,16 @@ final class ExprBinder {
 
     private Scalar between(Expr.Between between) {
         Expr.Range range = between.range();
-        Scalar operand = bind(range.operand());
-        Scalar low = bind(range.low());
-        Scalar high = bind(range.high());
+        SharedOperands shared = new SharedOperands();
+        Scalar operand = shared.share(bind(range.operand()));
+        Scalar low = shared.share(bind(range.low()));
+        Scalar high = shared.share(bind(range.high()));
         RowBinder.checkRepeated(List.of(operand, low, high), "BETWEEN", between.position());
         Scalar result = inRange(operand, low, high, between.position());
         if (between.isSymmetric()) {
             result = new Scalar.Or(result, inRange(operand, high, low, between.position()));
         }
-        return between.isNegated() ? not(Coercion.fold(result)) : result;
+        return shared.around(between.isNegated() ? not(Coercion.fold(result)) : result);
     }
 
     private Scalar inRange(Scalar operand, Scalar low, Scalar high, int position) {

@@ -7,6 +7,7 @@ import io.biplane.sql.ast.WindowFrame;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.relation.Rels;
 import io.biplane.sql.scalar.Operators;
@@ -144,7 +145,7 @@ final class QueryBinder {
             rel = new Rel.Filter(rel, exprs.condition(block.where().get(), "WHERE"));
         }
         aggregates.forbidIn("GROUP BY");
-        List<Scalar> keys = groupKeys(block, exprs);
+        List<Scalar> keys = groupKeys(block, source.scope(), exprs);
         aggregates.allow();
         bindItems(block.projection().items(), source.scope(), exprs);
         int width = columns.size();
@@ -296,12 +297,16 @@ final class QueryBinder {
     }
 
     /** A key may be an expression, a number of an output column, or an output column's name. */
-    private static List<Scalar> groupKeys(Query.Block select, ExprBinder exprs) {
+    private static List<Scalar> groupKeys(Query.Block select, Scope scope, ExprBinder exprs) {
         List<Scalar> keys = new ArrayList<>();
         for (Expr key : select.grouping().keys()) {
             Expr meant = key;
             if (key instanceof Expr.IntegerLiteral literal) {
                 meant = item(select, literal, "GROUP BY");
+            } else if (key instanceof Expr.ColumnName name
+                    && name.qualifiers().isEmpty()
+                    && scope.own(name).isEmpty()) {
+                meant = aliased(select, name).orElse(key);
             }
             // Parentheses around keys make no row. Source: PostgreSQL 15 manual, "GROUPING SETS".
             for (Expr part : key instanceof Expr.Row row ? row.items() : List.of(meant)) {
@@ -309,6 +314,24 @@ final class QueryBinder {
             }
         }
         return keys;
+    }
+
+    /** The item of the select list with this alias; 42702 if several differ. */
+    private static Optional<Expr> aliased(Query.Block select, Expr.ColumnName name) {
+        List<Expr> found = new ArrayList<>();
+        for (Query.Item item : select.projection().items()) {
+            if (item instanceof Query.Value value
+                    && value.alias().equals(Optional.of(name.column()))) {
+                found.add(value.expr());
+            }
+        }
+        if (found.stream().map(Unparser::unparse).distinct().count() > 1) {
+            throw new SqlException(
+                    SqlState.AMBIGUOUS_COLUMN,
+                    "GROUP BY \"" + name.column() + "\" is ambiguous",
+                    name.position());
+        }
+        return found.stream().findFirst();
     }
 
     private static Expr item(Query.Block select, Expr.IntegerLiteral literal, String clause) {

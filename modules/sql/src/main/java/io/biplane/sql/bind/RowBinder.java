@@ -8,6 +8,7 @@ import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
+import io.biplane.sql.scalar.SharedOperands;
 import io.biplane.sql.typing.Coercion;
 
 import java.util.ArrayList;
@@ -50,13 +51,14 @@ final class RowBinder {
             return compare(binary.operator(), left, binary.right(), binary.position());
         }
         if (expr instanceof Expr.InList in) {
-            List<Scalar> operand = values(in.operand());
+            SharedOperands shared = new SharedOperands();
+            List<Scalar> operand = shared.share(values(in.operand()));
             Scalar any = Scalars.joined(
                     in.items().stream()
                             .map(item -> compare(BinaryOperator.EQ, operand, item, in.position()))
                             .toList(),
                     (left, right) -> Coercion.fold(new Scalar.Or(left, right)));
-            return in.isNegated() ? ExprBinder.not(any) : any;
+            return shared.around(in.isNegated() ? ExprBinder.not(any) : any);
         }
         if (expr instanceof Expr.IsDistinct is) {
             return isDistinct(is);
@@ -93,13 +95,14 @@ final class RowBinder {
 
     private Scalar between(Expr.Between between) {
         Expr.Range range = between.range();
-        List<Scalar> operand = values(range.operand());
+        SharedOperands shared = new SharedOperands();
+        List<Scalar> operand = shared.share(values(range.operand()));
         int position = between.position();
         Scalar result = inRange(operand, range.low(), range.high(), position);
         if (between.isSymmetric()) {
             result = new Scalar.Or(result, inRange(operand, range.high(), range.low(), position));
         }
-        return between.isNegated() ? ExprBinder.not(result) : result;
+        return shared.around(between.isNegated() ? ExprBinder.not(result) : result);
     }
 
     private Scalar inRange(List<Scalar> operand, Expr low, Expr high, int position) {
@@ -149,11 +152,14 @@ final class RowBinder {
         all.addAll(right);
         checkRepeated(all, "comparison of rows", position);
         int last = left.size() - 1;
-        Scalar rest = exprs.operator(operator, left.get(last), right.get(last), position);
+        SharedOperands shared = new SharedOperands();
+        List<Scalar> first = shared.share(left);
+        List<Scalar> second = shared.share(right);
+        Scalar rest = exprs.operator(operator, first.get(last), second.get(last), position);
         for (int i = last - 1; i >= 0; i--) {
-            rest = Coercion.fold(next(operator, left.get(i), right.get(i), position, rest));
+            rest = Coercion.fold(next(operator, first.get(i), second.get(i), position, rest));
         }
-        return rest;
+        return shared.around(rest);
     }
 
     /** The comparison of {@code left} and {@code right}, before {@code rest}, which comes after. */

@@ -28,11 +28,17 @@ public final class SequenceNames {
 
     /** The names in stored text. */
     public static List<QualifiedName> in(String sql) {
-        List<QualifiedName> names = new ArrayList<>();
+        return written(sql).stream()
+                .filter(parts -> parts.size() == 3)
+                .map(parts -> new QualifiedName(parts.get(0), parts.get(1), parts.get(2)))
+                .toList();
+    }
+
+    /** The parts of each name in canonical text that is not stored yet. */
+    public static List<List<String>> written(String sql) {
+        List<List<String>> names = new ArrayList<>();
         replace(sql, parts -> {
-            if (parts.size() == 3) {
-                names.add(new QualifiedName(parts.get(0), parts.get(1), parts.get(2)));
-            }
+            names.add(parts);
             return "";
         });
         return names;

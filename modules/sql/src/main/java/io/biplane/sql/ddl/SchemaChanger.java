@@ -16,6 +16,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.AlterSyntax;
 import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
@@ -204,6 +205,7 @@ public final class SchemaChanger {
     private SchemaSession session(CatalogSnapshot catalog, TableDescriptor table) {
         return new SchemaSession(
                 TextSettings.DEFAULT,
+                scalar -> Evaluator.of(scalar).evaluate(new Object[0], host.eval()),
                 Principal.ROOT.name(),
                 SearchPath.of(catalog.qualifiedName(table).database()),
                 false,

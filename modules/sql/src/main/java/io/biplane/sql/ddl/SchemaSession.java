@@ -4,6 +4,7 @@ import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * What a schema change needs from the session that runs it.
  *
  * @param settings by which constants in DEFAULT expressions and index predicates are parsed
+ * @param evaluate computes an expression without columns as the session's statement would
  * @param user who owns what it creates
  * @param path resolves its names
  * @param isSafeUpdates the value of {@code sql_safe_updates}
@@ -31,6 +33,7 @@ import java.util.function.Supplier;
 @NullMarked
 public record SchemaSession(
         TextSettings settings,
+        Function<Scalar, Object> evaluate,
         String user,
         SearchPath path,
         boolean isSafeUpdates,

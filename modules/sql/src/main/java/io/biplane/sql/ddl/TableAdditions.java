@@ -1,10 +1,12 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
+import io.biplane.sql.bind.Binder;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraint;
@@ -18,6 +20,9 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.parse.Unparser;
+import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.types.Null;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -71,6 +76,8 @@ final class TableAdditions {
             if (action instanceof TableChange.AddConstraint add) {
                 addConstraint(add);
             } else if (action instanceof TableChange.SetNotNull set) {
+                deferred.removeIf(earlier -> earlier instanceof TableChange.DropNotNull drop
+                        && drop.column().text().equals(set.column().text()));
                 setNotNull(TableEditor.column(draft, set.column()));
             } else if (action instanceof TableChange.ValidateConstraint validate) {
                 validate(validate.constraint());
@@ -111,12 +118,29 @@ final class TableAdditions {
                 add.column(), draft.nextColumnId(), List.of(), objects, session.settings());
         newColumns.add(add.column());
         List<ColumnDescriptor> columns = new ArrayList<>(draft.columns());
-        columns.add(column.withNullable(true));
+        columns.add(withDefaultComputed(column, add.column()).withNullable(true));
         draft = draft.toBuilder().columns(columns).build();
         if (!column.isNullable()) {
             notNull.add(column.id());
         }
         return true;
+    }
+
+    /**
+     * A job has no session, and so no time zone or user. A default that depends on them is replaced
+     * by its present value until the column is published.
+     */
+    private ColumnDescriptor withDefaultComputed(
+            ColumnDescriptor column, Statement.ColumnDefinition definition) {
+        Optional<Scalar> computed = Binder.defaultOfSession(column, session.settings());
+        if (computed.isEmpty()) {
+            return column;
+        }
+        deferred.add(new TableChange.SetDefault(definition.name(), definition.defaultValue()));
+        return column.withDefault(computed.map(session.evaluate())
+                .filter(value -> value != Null.NULL)
+                .map(value -> Unparser.unparse(
+                        new Expr.StringLiteral(column.type().kind().format(value), 0))));
     }
 
     /** Creates the sequences of the new columns. */

@@ -19,6 +19,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.typing.TypeNames;
@@ -38,6 +39,8 @@ import java.util.TreeSet;
  */
 @NullMarked
 final class TableEditor {
+    private static final Kind CHAR = Types.named("bpchar").orElseThrow();
+
     private final CatalogStore store;
     private final KvTransaction transaction;
     private final SchemaSession session;
@@ -286,7 +289,11 @@ final class TableEditor {
                         && Types.isSame(from.kind(), to.kind()));
         boolean isWider = to.width() == 0
                 || (from.width() > 0 && to.width() >= from.width() && to.scale() == from.scale());
+        // CHAR(n) is stored with its padding.
+        boolean isPaddedAnew = to.width() > from.width()
+                && to.kind().element().orElse(to.kind()).equals(CHAR);
         if (!isStoredAlike
+                || isPaddedAnew
                 || !isWider
                 || !set.using().map(using -> isColumn(using, column, to)).orElse(true)) {
             throw SqlError.unsupported(

@@ -86,6 +86,9 @@ public interface Evaluator {
     }
 
     private static Evaluator call(Scalar.Call call) {
+        if (call.function().equals(SharedOperands.CONDITION)) {
+            return SharedOperands.evaluator(call.arguments());
+        }
         Evaluator[] arguments = of(call.arguments());
         Function.Body body = call.function().body();
         if (body instanceof Function.Pair pair) {

@@ -9,6 +9,7 @@ import static io.biplane.sql.privilege.ObjectPrivilege.ZONECONFIG;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
@@ -25,12 +26,14 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;
+import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.CommentTarget;
 import io.biplane.sql.ddl.NamedObjects;
 import io.biplane.sql.ddl.TableChanges;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.ObjectPrivilege;
 import io.biplane.sql.privilege.Principal;
@@ -164,10 +167,19 @@ record ObjectRules(
             for (TableChange.Action action : alter.actions()) {
                 if (action instanceof TableChange.AddColumn add) {
                     checkReferences(add.constraints());
+                    add.column().defaultValue().ifPresent(this::checkSequences);
                 } else if (action instanceof TableChange.AddConstraint add) {
                     checkReferences(List.of(add.constraint()));
                 }
             }
+        }
+    }
+
+    /** The backfill takes values from the sequences in a new column's default. */
+    private void checkSequences(Expr value) {
+        for (List<String> name : SequenceNames.written(Unparser.unparse(value))) {
+            find(ObjectType.SEQUENCE, new Query.TableName(name, 0))
+                    .ifPresent(sequence -> require(sequence, USAGE, ObjectPrivilege.UPDATE));
         }
     }
 

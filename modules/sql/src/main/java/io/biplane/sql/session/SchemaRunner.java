@@ -86,6 +86,7 @@ final class SchemaRunner {
     private SchemaSession session() {
         return new SchemaSession(
                 variables.textSettings(),
+                view::evaluate,
                 view.user(),
                 view.path(),
                 variables.isOn("sql_safe_updates"),

@@ -9,6 +9,7 @@ import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.RegularExpression;
 import io.biplane.sql.scalar.RowFunctions;
+import io.biplane.sql.scalar.SharedOperands;
 import io.biplane.sql.scalar.SimpleCase;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.OperatorSignature;
@@ -46,6 +47,7 @@ public final class Functions {
         }
         List<Function> single = List.of(
                 Operators.NOT,
+                SharedOperands.CONDITION,
                 RowFunctions.IS_NULL,
                 RowFunctions.IS_NOT_NULL,
                 RowFunctions.FIELD,
@@ -68,6 +70,7 @@ public final class Functions {
                 kinds -> kinds.size() == 2
                         ? Optional.of(SimpleCase.of(kinds.get(0), kinds.get(1)))
                         : Optional.empty());
+        FAMILIES.put("shared_operand", each(SharedOperands::reference));
         FAMILIES.put("nullif", each(Builtins::nullIf));
         Family literal = each(kind -> ArrayForms.literal(SqlType.of(kind)));
         Family subscript = each(ArrayForms::subscript);

@@ -150,6 +150,7 @@ class OnlineChangeTest {
             ALTER TABLE t ALTER b TYPE INT4                    | 0A000
             ALTER TABLE t ALTER b TYPE INT8 USING b + 1        | 0A000
             ALTER TABLE t ALTER s TYPE VARCHAR(2)              | 0A000
+            ALTER TABLE t ALTER p TYPE CHAR(5)                 | 0A000
             ALTER TABLE t DROP k                               | 0A000
             ALTER TABLE t DROP CONSTRAINT t_pkey               | 0A000
             ALTER TABLE t DROP b, ADD b INT8                   | 0A000
@@ -163,7 +164,7 @@ class OnlineChangeTest {
             ALTER TABLE t ADD c INT8 DEFAULT 1, DROP nothing   | 42703
             """)
     void when_aChangeCannotBeMade_then_nothingIsStored(String change, String code) {
-        run("CREATE TABLE t (k INT8 PRIMARY KEY, b INT8, s VARCHAR(3))");
+        run("CREATE TABLE t (k INT8 PRIMARY KEY, b INT8, s VARCHAR(3), p CHAR(3))");
         List<Row> before = run("SHOW CREATE TABLE t").rows();
 
         assertThat(code(server.run(session, change))).isEqualTo(code);

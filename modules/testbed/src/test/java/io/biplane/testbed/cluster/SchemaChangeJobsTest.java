@@ -152,6 +152,18 @@ class SchemaChangeJobsTest {
     }
 
     @Test
+    void when_aDefaultDependsOnTheSession_then_existingRowsGetTheValueOfTheStatement() {
+        run("SET TIME ZONE 'Asia/Tokyo'");
+        run(
+                "ALTER TABLE t ADD at TIMESTAMP NOT NULL DEFAULT now(), ADD who TEXT DEFAULT current_user");
+
+        assertThat(run("SELECT DISTINCT who, now()::TIMESTAMP - at < INTERVAL '1 minute' FROM t"))
+                .containsExactly("[root, true]");
+        assertThat(run("INSERT INTO t (k) VALUES (0) RETURNING at = now()::TIMESTAMP"))
+                .containsExactly("[true]");
+    }
+
+    @Test
     void when_aTableIsTruncated_then_otherNodesSeeItEmptyAndZonesStay() {
         run("CREATE INDEX by_v ON t (v)");
         run("ALTER INDEX t@by_v CONFIGURE ZONE USING gc.ttlseconds = 77");

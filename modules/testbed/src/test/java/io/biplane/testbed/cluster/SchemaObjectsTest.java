@@ -149,6 +149,9 @@ class SchemaObjectsTest {
             assertThat(answer(ada, "INSERT INTO app.orders DEFAULT VALUES"))
                     .endsWith("privilege on sequence codes");
             assertThat(answer(ada, "SELECT nextval('app.orders_id_seq')")).startsWith("42501");
+            run(ada, "CREATE TABLE own (k INT8)");
+            assertThat(answer(ada, "ALTER TABLE own ADD n INT8 DEFAULT nextval('codes')"))
+                    .endsWith("privilege on sequence codes");
             sessions.root("GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO ada");
             run(ada, "PREPARE add AS " + insert);
             assertThat(answer(ada, "EXECUTE add ('new')")).isEqualTo("[[102]]");
