@@ -44,7 +44,8 @@ public enum Ability {
         // Before the first index of the first table.
         Key inTable = TenantKeys.index(tenant, TenantKeys.FIRST_USER_TABLE_ID, 0);
         return switch (this) {
-            case READ -> Optional.of(new KvRequest.Get(inTable));
+            // Its own key, or it would wait for the latch of a write probe that hangs.
+            case READ -> Optional.of(new KvRequest.Get(inTable.next()));
             case WRITE -> Optional.of(new KvRequest.Delete(inTable));
             case LOG_IN -> Optional.empty();
             case CHANGE_SCHEMA, CHANGE_SETTING, CREATE_VIRTUAL_CLUSTER ->

@@ -78,7 +78,7 @@ public final class Probes {
                     .probe(
                             plane.name(),
                             new TenantServerProtocol.Probe(
-                                    ability.request(plane.tenant()), failure -> {
+                                    ability::request, failure -> {
                                         if (number == sent) {
                                             isPending = false;
                                             record(failure);

@@ -1,4 +1,10 @@
 package io.biplane.gateway.watch;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.base.id.TenantId;
+import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.base.id.NodeId;
+import io.biplane.base.key.Key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,14 +38,17 @@ class SessionWatchTest {
     private long lines;
 
     private void start(int nodes) throws Exception {
-        String text = """
+        start("""
                 scenario: watched
                 clusters:
                   demo:
                     nodes: %d
                     storage: heap
                     virtual_clusters: { app: { ranges: 1 } }
-                """.formatted(nodes);
+                """.formatted(nodes));
+    }
+
+    private void start(String text) throws Exception {
         Scenario scenario =
                 ScenarioFile.parse("s", text, Overrides.NONE).scenarios(1).get(0);
         run = new LiveRun(scenario, RunObserver.NONE);
@@ -100,6 +109,49 @@ class SessionWatchTest {
         assertThat(watch.traffic().points("app", now - 4, now))
                 .hasSize(4)
                 .allMatch(point -> point.ok() >= 99 && point.ok() <= 103 && point.errors() == 0);
+    }
+
+    /** An epoch lease outlives the quorum of its range. */
+    @Test
+    void when_aLeaseholderLosesItsFollowers_then_readsAndTheirProbeStillWork() throws Exception {
+        start("""
+                scenario: watched
+                clusters:
+                  demo: { nodes: 5, version: "24.1", storage: heap, virtual_clusters: { app: { ranges: 1 } } }
+                """);
+        type("CREATE TABLE t (k INT PRIMARY KEY)");
+        type("INSERT INTO t VALUES (7)");
+        watch.probes().start();
+        SimCluster cluster = watch.clusters().all().get(0);
+        Key table = TenantKeys.table(new TenantId(3), TenantKeys.FIRST_USER_TABLE_ID);
+        RangeDescriptor range = cluster.ranges().stream().filter(one -> one.span().contains(table)).findFirst().orElseThrow();
+        NodeId holder = cluster.leaseholder(range.id()).orElseThrow();
+        range.replicas().stream()
+                .filter(replica -> !replica.node().equals(holder))
+                .forEach(replica -> cluster.node(cluster.nameOf(replica.node())).kill());
+        run.simulation().runFor(15 * SECOND);
+
+        assertThat(type("SELECT k FROM t")).contains("(1 row)");
+        assertThat(working("app")).contains(Ability.READ).doesNotContain(Ability.WRITE);
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aVirtualClusterIsAReader_then_onlyItsReadsAndLoginsWork() throws Exception {
+        start("""
+                scenario: watched
+                clusters:
+                  east: { nodes: 1, replication: 1, storage: heap, virtual_clusters: { app: { ranges: 1 } } }
+                  west: { nodes: 1, replication: 1, storage: heap }
+                streams:
+                  dr: { from: east.app, to: west.app, reader: true }
+                """);
+        type("CREATE TABLE t (k INT PRIMARY KEY)");
+        watch.probes().start();
+        run.simulation().runFor(60 * SECOND);
+
+        assertThat(type("\\vc in west.app-readonly INSERT INTO t VALUES (1)")).contains("25006");
+        assertThat(working("west.app-readonly")).containsExactly(Ability.READ, Ability.LOG_IN);
     }
 
     /** The probes' tombstones are in the history of the first table. */

@@ -1,4 +1,7 @@
 package io.biplane.sqlserver.tenant;
+import io.biplane.base.key.Timestamp;
+import io.biplane.base.id.TenantId;
+import io.biplane.kv.api.KvRequest;
 
 import io.biplane.kv.api.BatchReply;
 import io.biplane.sql.exec.Promise;
@@ -21,8 +24,16 @@ final class ProbeHandler {
             probe.failure().accept(Optional.of("the SQL server is draining"));
             return;
         }
-        Promise<?> done = probe.request().isPresent()
-                ? kv.send(List.of(probe.request().get())).map(ProbeHandler::checked)
+        // A reader sees the keys of its standby, at a replicated time.
+        Optional<TenantId> standby = state.record().replication().readerOf();
+        Optional<KvRequest> request = probe.request().apply(standby.orElse(state.tenant()));
+        if (standby.isPresent() && request.filter(one -> !(one instanceof KvRequest.Get)).isPresent()) {
+            probe.failure().accept(Optional.of("it is a read-only virtual cluster"));
+            return;
+        }
+        Timestamp at = state.readerTime().orElse(Timestamp.ZERO);
+        Promise<?> done = request.isPresent()
+                ? kv.send(List.of(request.get()), at, at).map(ProbeHandler::checked)
                 : UserDirectory.refresh(state, kv);
         done.onComplete(outcome -> probe.failure()
                 .accept(

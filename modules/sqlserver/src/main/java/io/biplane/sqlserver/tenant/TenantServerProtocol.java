@@ -1,4 +1,5 @@
 package io.biplane.sqlserver.tenant;
+import io.biplane.base.id.TenantId;
 
 import akka.actor.typed.ActorRef;
 
@@ -18,6 +19,7 @@ import io.biplane.sqlserver.status.StatusRequest;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What is said to and by one virtual cluster's SQL server on one node.
@@ -66,11 +68,12 @@ public final class TenantServerProtocol {
     /**
      * Checks whether the server reaches a range, without opening a session.
      *
-     * @param request empty to read the users, as each login does
+     * @param request by the owner of the keys that the server's SQL sees; empty to read the users,
+     *     as each login does
      * @param failure called at most once, with an empty value if the probe succeeded
      */
     @TraceName("tenant-server.probe")
-    public record Probe(Optional<KvRequest> request, Consumer<Optional<String>> failure)
+    public record Probe(Function<TenantId, Optional<KvRequest>> request, Consumer<Optional<String>> failure)
             implements Command {}
 
     /** Ends the clients' sessions by phases, then the server. */
