@@ -5,6 +5,8 @@ import io.biplane.gateway.watch.FaultLog;
 import io.biplane.gateway.watch.Probes;
 import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.result.FaultWindow;
 
 import org.jspecify.annotations.NullMarked;
@@ -12,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,6 +39,10 @@ final class Events {
     private final ArrayDeque<Entry> notable = new ArrayDeque<>();
     private final ArrayDeque<Entry> routine = new ArrayDeque<>();
     private final ArrayDeque<Answer> answers = new ArrayDeque<>();
+
+    /** By the full name of a virtual cluster: the last one that was started under it. */
+    private final Map<String, Owner> owners = new TreeMap<>();
+
     private long lastNumber;
     private String lastSentence = "";
     private long lastAtNanos;
@@ -46,6 +54,9 @@ final class Events {
             String kind,
             Predicate<View> audience,
             Supplier<String> text) {}
+
+    /** @param after events up to this number belong to earlier owners of the name */
+    private record Owner(long id, long after) {}
 
     /**
      * An event for a page.
@@ -72,12 +83,34 @@ final class Events {
 
     void follow(SessionWatch watch) {
         watch.run().simulation().trace().onStateChange(event -> {
+            if (event instanceof TraceEvent.StateChanged changed
+                    && changed.change() instanceof SqlServerChange.TenantStarted started) {
+                own(
+                        SimClusters.beside(event.host(), started.name()),
+                        started.tenant().value());
+            }
             if (watch.run().hasStarted()) {
                 add(event, watch.nowNanos());
             }
         });
         watch.faults().onChange(window -> add(window, watch.nowNanos()));
         watch.probes().onChange(this::add);
+    }
+
+    private synchronized void own(String name, long id) {
+        Owner before = owners.get(name);
+        if (before == null || before.id() != id) {
+            owners.put(name, new Owner(id, before == null ? 0 : lastNumber));
+        }
+    }
+
+    /** Events name their virtual cluster, and a name passes on after a drop or a rename. */
+    private long lastForeignNumber(View view) {
+        Owner owner = view.fullName().map(owners::get).orElse(null);
+        if (owner == null) {
+            return 0;
+        }
+        return owner.id() == view.virtualCluster().orElseThrow().id() ? owner.after() : lastNumber;
     }
 
     private synchronized void add(TraceEvent event, long atNanos) {
@@ -154,9 +187,10 @@ final class Events {
         long last;
         synchronized (this) {
             last = lastNumber;
+            long hidden = Math.max(seen, lastForeignNumber(view));
             entries = Stream.concat(
                             notable.stream(), hasRoutine ? routine.stream() : Stream.empty())
-                    .filter(entry -> hasEvents && entry.number() > seen)
+                    .filter(entry -> hasEvents && entry.number() > hidden)
                     .toList();
             said = answers.stream()
                     .filter(answer -> view.visitor().isOperator() && answer.number() > seen)

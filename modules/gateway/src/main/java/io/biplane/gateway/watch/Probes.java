@@ -77,13 +77,12 @@ public final class Probes {
             node.get()
                     .probe(
                             plane.name(),
-                            new TenantServerProtocol.Probe(
-                                    ability::request, failure -> {
-                                        if (number == sent) {
-                                            isPending = false;
-                                            record(failure);
-                                        }
-                                    }));
+                            new TenantServerProtocol.Probe(ability::request, failure -> {
+                                if (number == sent) {
+                                    isPending = false;
+                                    record(failure);
+                                }
+                            }));
         }
 
         private void record(Optional<String> failure) {

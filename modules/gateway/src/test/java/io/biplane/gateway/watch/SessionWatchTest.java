@@ -1,16 +1,15 @@
 package io.biplane.gateway.watch;
-import io.biplane.kv.keys.TenantKeys;
-import io.biplane.base.id.TenantId;
-import io.biplane.testbed.cluster.SimCluster;
-import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.base.id.NodeId;
-import io.biplane.base.key.Key;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.id.NodeId;
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.ConsoleOutput;
 import io.biplane.gateway.console.Tempo;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.runner.LiveRun;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.scenario.language.Overrides;
@@ -18,6 +17,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.cluster.NodeStatus;
+import io.biplane.testbed.cluster.SimCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -124,7 +124,10 @@ class SessionWatchTest {
         watch.probes().start();
         SimCluster cluster = watch.clusters().all().get(0);
         Key table = TenantKeys.table(new TenantId(3), TenantKeys.FIRST_USER_TABLE_ID);
-        RangeDescriptor range = cluster.ranges().stream().filter(one -> one.span().contains(table)).findFirst().orElseThrow();
+        RangeDescriptor range = cluster.ranges().stream()
+                .filter(one -> one.span().contains(table))
+                .findFirst()
+                .orElseThrow();
         NodeId holder = cluster.leaseholder(range.id()).orElseThrow();
         range.replicas().stream()
                 .filter(replica -> !replica.node().equals(holder))

@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.tenant;
-import io.biplane.base.key.Timestamp;
-import io.biplane.base.id.TenantId;
-import io.biplane.kv.api.KvRequest;
 
+import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KvRequest;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.UserDirectory;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -27,7 +27,8 @@ final class ProbeHandler {
         // A reader sees the keys of its standby, at a replicated time.
         Optional<TenantId> standby = state.record().replication().readerOf();
         Optional<KvRequest> request = probe.request().apply(standby.orElse(state.tenant()));
-        if (standby.isPresent() && request.filter(one -> !(one instanceof KvRequest.Get)).isPresent()) {
+        if (standby.isPresent()
+                && request.filter(one -> !(one instanceof KvRequest.Get)).isPresent()) {
             probe.failure().accept(Optional.of("it is a read-only virtual cluster"));
             return;
         }

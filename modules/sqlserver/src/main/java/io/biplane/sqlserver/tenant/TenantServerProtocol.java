@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.tenant;
-import io.biplane.base.id.TenantId;
 
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.KvRequest;
@@ -73,7 +73,8 @@ public final class TenantServerProtocol {
      * @param failure called at most once, with an empty value if the probe succeeded
      */
     @TraceName("tenant-server.probe")
-    public record Probe(Function<TenantId, Optional<KvRequest>> request, Consumer<Optional<String>> failure)
+    public record Probe(
+            Function<TenantId, Optional<KvRequest>> request, Consumer<Optional<String>> failure)
             implements Command {}
 
     /** Ends the clients' sessions by phases, then the server. */
