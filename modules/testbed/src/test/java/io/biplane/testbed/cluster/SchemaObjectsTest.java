@@ -122,6 +122,40 @@ class SchemaObjectsTest {
     }
 
     @Test
+    @Tag("slow")
+    void when_aStandbyFailsOverDuringABackfill_then_theChangeCompletesThere() {
+        try (ReplicationPair pair = ReplicationPair.of(1)) {
+            pair.load("east.main", 2_500);
+            pair.run(ReplicationPair.STANDBY, ReplicationPair.CREATE);
+            pair.catchUp(20);
+            SimCluster east = pair.clusters.of("east.main");
+            var tenant = east.storedTables().tenantOf("main").orElseThrow();
+            east.runSql("main", "ALTER TABLE t ADD n SERIAL UNIQUE", result -> {});
+            while (east.storedTables()
+                    .jobsOf(tenant)
+                    .noneMatch(job -> job.progress().state().length > 0)) {
+                pair.sim.runFor(2_000_000);
+            }
+            String during = pair.rows(ReplicationPair.PRIMARY, "SELECT cluster_logical_timestamp()")
+                    .get(0);
+            pair.catchUp(20);
+            pair.run(
+                    ReplicationPair.STANDBY,
+                    "ALTER VIRTUAL CLUSTER main COMPLETE REPLICATION TO SYSTEM TIME '" + during
+                            + "'");
+            FailoverTest.serve(pair, "west", 30);
+
+            assertThat(pair.rows("west.main", "SELECT * FROM t WHERE k = 1"))
+                    .containsExactly("1 value 1");
+            pair.run(
+                    "west.main",
+                    "SHOW JOBS WHEN COMPLETE (SELECT job_id FROM [SHOW JOBS] WHERE job_type = 'SCHEMA CHANGE')");
+            assertThat(pair.rows("west.main", "SELECT count(DISTINCT n) FROM t WHERE n > 0"))
+                    .containsExactly("2500");
+        }
+    }
+
+    @Test
     void when_aUserOnAnotherNodeUsesObjects_then_privilegesAndChangesHoldAtOnce() {
         try (UserSessions sessions = sessions()) {
             TestClient ada = sessions.ada;
