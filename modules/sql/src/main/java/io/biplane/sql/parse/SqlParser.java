@@ -91,6 +91,7 @@ public final class SqlParser {
                         BiplaneSqlLexer.HEX_LITERAL,
                         BiplaneSqlLexer.BYTES_LITERAL,
                         BiplaneSqlLexer.ESCAPE_STRING,
+                        BiplaneSqlLexer.UNTERMINATED_STRING,
                         BiplaneSqlLexer.STRING_LITERAL -> out.append("_ ");
                 case BiplaneSqlLexer.QUOTED_IDENTIFIER ->
                     out.append(token.getText()).append(' ');

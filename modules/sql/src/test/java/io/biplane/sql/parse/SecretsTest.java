@@ -41,4 +41,10 @@ class SecretsTest {
     void when_itHoldsNone_then_itIsUnchanged(String sql) {
         assertThat(Secrets.redact(sql)).isEqualTo(sql);
     }
+
+    @Test
+    void a_fingerprint_hides_an_unterminated_string() {
+        assertThat(SqlParser.fingerprint("CREATE USER ada PASSWORD 'engine"))
+                .isEqualTo("create user ada password _");
+    }
 }
