@@ -27,7 +27,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- For the examples whose JUnit is another than ours: their builds find in the user's repository what is there. -->
+        <!-- The examples' builds read only the user's repository, so this downloads their own libraries into it. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -45,6 +45,22 @@
           <execution>
             <id>launcher-6</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
             <configuration><artifact>org.junit.platform:junit-platform-launcher:6.1.3</artifact></configuration>
+          </execution>
+          <execution>
+            <id>pgjdbc</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
+            <configuration><artifact>org.postgresql:postgresql:42.7.13</artifact></configuration>
+          </execution>
+          <execution>
+            <id>hikari</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
+            <configuration><artifact>com.zaxxer:HikariCP:7.1.0</artifact></configuration>
+          </execution>
+          <execution>
+            <id>flyway</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
+            <configuration><artifact>org.flywaydb:flyway-database-postgresql:13.13.0</artifact></configuration>
+          </execution>
+          <execution>
+            <id>hibernate</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
+            <configuration><artifact>org.hibernate.orm:hibernate-core:7.4.17.Final</artifact></configuration>
           </execution>
         </executions>
       </plugin>
