@@ -97,7 +97,17 @@ class RewrittenCodeTest {
     }
 
     private static Outcome run(String program, long seed) {
-        return run(program, seed, turns -> {});
+        return CompletableFuture.supplyAsync(
+                        () -> run(program, seed, turns -> {}), RewrittenCodeTest::start)
+                .join();
+    }
+
+    /** A chaos test runs on a thread that is not a daemon, but JUnit's own threads may be. */
+    private static Thread start(Runnable task) {
+        Thread thread = new Thread(task);
+        thread.setDaemon(false);
+        thread.start();
+        return thread;
     }
 
     private static String failure(String program) {
@@ -165,8 +175,7 @@ class RewrittenCodeTest {
     @Test
     void a_wait_that_is_not_simulated_is_reported_and_interrupted() throws Exception {
         CompletableFuture<Turns> started = new CompletableFuture<>();
-        Thread test = new Thread(() -> run("not_simulated", 1, started::complete));
-        test.start();
+        Thread test = start(() -> run("not_simulated", 1, started::complete));
         Watchdog watchdog = new Watchdog(started.get());
         while (Arrays.stream(test.getStackTrace())
                 .noneMatch(frame -> frame.getMethodName().equals("dowait"))) {
