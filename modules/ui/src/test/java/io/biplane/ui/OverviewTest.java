@@ -31,8 +31,7 @@ class OverviewTest {
             demo.type("\\time run 12s", "paused");
             awaitProbes("demoapp", true, 5);
             awaitProbes("system", true, 6);
-            assertThat(chart("latency"))
-                    .containsPattern("demoapp: last [\\d.]+ ms, .*highest [\\d.]+ ms");
+            awaitChart("latency", "demoapp: last [\\d.]+ ms, .*highest [\\d.]+ ms");
 
             demo.type("\\demo ranges", "r7 ");
             Matcher holder = Pattern.compile("r7 +\\S+ +(n\\d)").matcher(demo.printed());
@@ -44,10 +43,7 @@ class OverviewTest {
             assertThat(browser.hasFocus(".tile")).isTrue();
             demo.type("\\time run 15s", "paused");
             browser.awaitText("#lanes", "kill " + holder.group(1));
-            browser.await(
-                    "the outage",
-                    () -> chart("latency"),
-                    text -> text.matches(".*highest [\\d.]+ s.*"));
+            awaitChart("latency", "highest [\\d.]+ s");
             browser.awaitText("#events", "demoapp cannot write");
             assertThat(browser.awaitText("#events", "demoapp can write again."))
                     .contains("acquired the lease of r7.")
@@ -112,13 +108,12 @@ class OverviewTest {
 
             demo.type("\\fault kill primary.all_nodes", "fault-1");
             demo.type("\\time run 30s", "paused");
-            browser.await(
-                    "a long lag", () -> chart("lag"), text -> text.matches(".*last [3-9]\\d s.*"));
+            awaitChart("lag", "last [3-9]\\d s");
             browser.awaitText(".tile[data-node='primary.n1']", "down");
             awaitProbes("primary.demoapp", false, 5);
             awaitProbes("standby.system", true, 6);
-            assertThat(chart("throughput")).contains("primary.demoapp: last 0,");
-            assertThat(chart("errors")).containsPattern("primary.demoapp: last [1-9]");
+            awaitChart("throughput", "primary.demoapp: last 0,");
+            awaitChart("errors", "primary.demoapp: last [1-9]");
             browser.assertFits("standby");
 
             browser.click("#logout");
@@ -150,8 +145,11 @@ class OverviewTest {
         browser.await(selector, () -> browser.texts(selector), found -> found.size() == count);
     }
 
-    /** What a screen reader gets of a chart. */
-    private String chart(String id) {
-        return browser.find("#" + id + " .plot").getDomAttribute("aria-label");
+    /** Waits until a chart's text for screen readers contains the pattern. */
+    private void awaitChart(String id, String pattern) {
+        browser.await(
+                "chart " + id + " with " + pattern,
+                () -> browser.find("#" + id + " .plot").getDomAttribute("aria-label"),
+                Pattern.compile(pattern).asPredicate());
     }
 }
