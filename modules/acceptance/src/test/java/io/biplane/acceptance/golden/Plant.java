@@ -1,22 +1,37 @@
 package io.biplane.acceptance.golden;
 
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.kv.api.BatchAnswer;
+import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.TxnId;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.node.health.Health;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.change.SqlServerChange;
 
+import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * Something no scenario can do, put into a run so that a check which no scenario can break is seen
@@ -32,6 +47,8 @@ import java.util.TreeMap;
  *       {@code west.n1} what only its own cluster may.
  *   <li>{@code early_version}: {@code main} is finalized above the system's version.
  *   <li>{@code stale_setting}: the server of {@code main} goes on by a value that was reset.
+ *   <li>{@code lost_index}: the first secondary index of the first table of {@code main} is cleared
+ *       without a statement. There must be one node, and one range for tables.
  * </ul>
  *
  * @param atNanos since zero, in whole tenths of a second
@@ -64,6 +81,12 @@ record Plant(long atNanos, String what) {
                         simulation,
                         new SqlServerChange.VersionFinalized("main", ClusterVersion.parse("26.2")));
             case "stale_setting" -> simulation.trace().measured("n1", staleSetting());
+            case "lost_index" ->
+                simulation
+                        .host("n1")
+                        .system()
+                        .orElseThrow()
+                        .systemActorOf(clearIndex(), "plant", Props.empty());
             default -> throw new IllegalArgumentException("nobody plants " + what);
         }
     }
@@ -85,6 +108,26 @@ record Plant(long atNanos, String what) {
             services.transport()
                     .send("west.n1", Health.SERVICE, new Health.Ready("main", context.getSelf()));
             return Behaviors.empty();
+        });
+    }
+
+    private static Behavior<BatchAnswer> clearIndex() {
+        TenantId main = new TenantId(3);
+        LongFunction<Key> index = id -> KeyEncoding.indexPrefix(
+                TenantKeys.prefix(main), KeyEncoding.FIRST_USER_TABLE_ID, id);
+        BatchRequest clear = new BatchRequest(
+                main,
+                new TxnId(1, Long.MAX_VALUE, 1),
+                Timestamp.ZERO,
+                Timestamp.ZERO,
+                List.of(new KvRequest.Clear(
+                        new Span(index.apply(2), index.apply(3)), Timestamp.ZERO, false)));
+        return Behaviors.setup(context -> {
+            ActorRefResolver.get(context.getSystem())
+                    .resolveActorRef(context.getSystem().address() + "/user/kv-server")
+                    .tell(new KvServerProtocol.Route(
+                            new RangeId(7), new NodeId(1), clear, 1, context.getSelf(), false));
+            return Behaviors.ignore();
         });
     }
 
