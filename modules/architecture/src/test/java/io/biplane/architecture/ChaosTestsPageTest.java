@@ -28,6 +28,15 @@ class ChaosTestsPageTest {
     }
 
     @Test
+    void starts_with_a_test_of_the_jdbc_example() {
+        TreeMap<String, String> texts = RepositoryText.all();
+        String test = texts.get("examples/jdbc-shop/src/test/java/shop/StockTest.java");
+        assertThat(texts.get("docs/chaos-tests.md"))
+                .containsSubsequence(
+                        test.substring(test.indexOf("class StockTest")), "## Your first test");
+    }
+
+    @Test
     void shows_how_clients_of_ones_own_are_written() {
         TreeMap<String, String> texts = RepositoryText.all();
         String sales = texts.get("examples/own-workload/src/test/java/tickets/TicketSales.java");
