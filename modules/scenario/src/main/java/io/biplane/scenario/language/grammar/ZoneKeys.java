@@ -26,7 +26,7 @@ public final class ZoneKeys {
             TARGET_PATTERN,
             (text, position) -> {
                 if (!text.matches(TARGET_PATTERN)) {
-                    throw BadValue.shape(
+                    throw BadValue.meaning(
                             "'" + text + "' is neither a virtual cluster nor a table",
                             "main for its default zone, or main.kv for the table of a load");
                 }
@@ -76,7 +76,7 @@ public final class ZoneKeys {
                     try {
                         return field.canonical(text);
                     } catch (IllegalArgumentException malformed) {
-                        throw BadValue.shape(
+                        throw BadValue.meaning(
                                 String.valueOf(malformed.getMessage()),
                                 "write it as " + field.example());
                     }
