@@ -109,7 +109,7 @@ tablePrimary
     : tableName tableAlias?
     | LATERAL? LPAREN select RPAREN tableAlias?
     | LATERAL? functionCall (WITH ORDINALITY)? tableAlias?
-    | LBRACKET (showFingerprints | showReplication | virtualCluster) RBRACKET tableAlias?
+    | LBRACKET (showFingerprints | showReplication | showUsers | virtualCluster) RBRACKET tableAlias?
     | LPAREN tableRef RPAREN
     | LBRACKET (showJobs | showSessions | SHOW variable) RBRACKET tableAlias?
     ;
@@ -531,8 +531,10 @@ clusterSetting
 
 forVirtualCluster : FOR virtualClusterWord clusterSpec ;
 
+showUsers : SHOW (USERS | ROLES) ;
+
 userStatement
-    : SHOW (USERS | ROLES)
+    : showUsers
     | CREATE (USER | ROLE) (IF NOT EXISTS)? name WITH? userOption*
     | ALTER (USER | ROLE) (IF EXISTS)? name WITH? userOption+
     | DROP (USER | ROLE) (IF EXISTS)? name (COMMA name)*

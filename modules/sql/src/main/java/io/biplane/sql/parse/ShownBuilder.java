@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.UserStatement;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -21,6 +22,9 @@ final class ShownBuilder {
         }
         if (source.showReplication() != null) {
             return Optional.of(ReplicationBuilder.show(source.showReplication()));
+        }
+        if (source.showUsers() != null) {
+            return Optional.of(UserStatement.ShowUsers.INSTANCE);
         }
         if (source.virtualCluster() == null) {
             return Optional.empty();

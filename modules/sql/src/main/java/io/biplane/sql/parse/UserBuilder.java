@@ -13,7 +13,7 @@ final class UserBuilder {
     private UserBuilder() {}
 
     static UserStatement statement(BiplaneSqlParser.UserStatementContext context) {
-        if (context.SHOW() != null) {
+        if (context.showUsers() != null) {
             return UserStatement.ShowUsers.INSTANCE;
         }
         if (context.roles() != null) {

@@ -17,6 +17,7 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.ast.TableChange;
+import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
@@ -234,7 +235,8 @@ final class StatementRunner {
         }
         if (asOf.isPresent()) {
             throw SqlError.unsupported(
-                            "SHOW VIRTUAL CLUSTER with AS OF SYSTEM TIME",
+                            (show instanceof UserStatement ? "SHOW USERS" : "SHOW VIRTUAL CLUSTER")
+                                    + " with AS OF SYSTEM TIME",
                             "Leave the clause out.",
                             1)
                     .toException();

@@ -22,6 +22,7 @@ class SystemPrivilegesTest {
             VIEWCLUSTERSETTING   | SHOW CLUSTER SETTING version
             VIEWCLUSTERSETTING   | SHOW CLUSTER SETTINGS
             VIEWSYSTEMDATA       | SHOW USERS
+            VIEWSYSTEMDATA       | SELECT member_of FROM [SHOW USERS]
             VIEWSYSTEMDATA       | TABLE system.tenants
             VIEWSYSTEMDATA       | TABLE system.eventlog
             BACKUP               | BACKUP DATABASE shop INTO 's3://bucket/shop'
@@ -105,6 +106,9 @@ class SystemPrivilegesTest {
                 .contains("ops", "MANAGEVIRTUALCLUSTER", "public")
                 .doesNotContain("bob");
         assertThat(answer(root, "SHOW USERS")).doesNotContain("public");
+        assertThat(answer(root, "SELECT username FROM [SHOW ROLES] WHERE member_of = '{ops}'"))
+                .contains("staff")
+                .doesNotContain("root");
 
         root("REVOKE ops FROM staff", "DROP USER bob", "CREATE USER bob");
         assertThat(answer(ada, "SHOW VIRTUAL CLUSTERS"))
