@@ -392,7 +392,7 @@ final class Trial {
                             "Chaos",
                             file.expanded(seed, run.scenario().variant()),
                             run.scenario(),
-                            run.clusters()::rangeCount),
+                            run.names()),
                     claims,
                     trace,
                     plan.test().isApplication() ? RunningTest.asApplication(body::run) : body::run);

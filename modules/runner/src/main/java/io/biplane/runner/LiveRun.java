@@ -8,6 +8,7 @@ import io.biplane.runner.expect.LoadMeasures;
 import io.biplane.runner.expect.StreamMeasures;
 import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.language.bind.LiveNames;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.Condition;
@@ -108,6 +109,11 @@ public final class LiveRun implements AutoCloseable {
 
     public SimClusters clusters() {
         return world.clusters();
+    }
+
+    /** What typed steps may name besides what the scenario configures. */
+    public LiveNames names() {
+        return new LiveNames(clusters()::rangeCount, clusters()::virtualClustersOf);
     }
 
     /**

@@ -102,7 +102,10 @@ final class LoadCommand implements ConsoleCommand {
         if (running == null) {
             answer.error("\\load start has started no load in " + virtualCluster);
         } else {
-            running.load().stop();
+            Load load = running.load();
+            load.stop();
+            // Pending operations get their time before the clients close their sessions.
+            watch.run().simulation().after(load.config().timeoutNanos(), load::end);
             answer.last("the load in " + virtualCluster + " is stopped");
         }
     }

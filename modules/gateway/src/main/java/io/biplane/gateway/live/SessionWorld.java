@@ -77,7 +77,7 @@ final class SessionWorld implements AutoCloseable {
         this.folder = plan.externalIoDir().map(any -> new FolderBoundary(clusters.all()));
         this.console = new Console(
                 watch,
-                new StepReader("\\fault", plan.scenario(), scenario, run.clusters()::rangeCount),
+                new StepReader("\\fault", plan.scenario(), scenario, run.names()),
                 tempo.apply(watch, homes),
                 plan.home());
         clusters.all().forEach(cluster -> cluster.preset(EventLog.ENABLED.name(), "true"));

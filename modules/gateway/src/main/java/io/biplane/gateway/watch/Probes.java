@@ -3,6 +3,7 @@ package io.biplane.gateway.watch;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.runner.LiveRun;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.tenant.TenantServerProtocol;
 import io.biplane.testbed.cluster.Availability;
@@ -80,9 +81,19 @@ public final class Probes {
                             new TenantServerProtocol.Probe(ability::request, failure -> {
                                 if (number == sent) {
                                     isPending = false;
-                                    record(failure);
+                                    record(failure.or(() -> refusal(plane.cluster())));
                                 }
                             }));
+        }
+
+        /** A request can succeed where the statement that it stands for is refused. */
+        private Optional<String> refusal(SimCluster cluster) {
+            return ability == Ability.CREATE_VIRTUAL_CLUSTER
+                    ? cluster.config()
+                            .policy()
+                            .refusalToAdd(cluster.storedTables()::tenants)
+                            .map(SqlError::message)
+                    : Optional.empty();
         }
 
         private void record(Optional<String> failure) {

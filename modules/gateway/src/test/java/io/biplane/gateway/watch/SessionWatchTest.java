@@ -53,7 +53,11 @@ class SessionWatchTest {
                 ScenarioFile.parse("s", text, Overrides.NONE).scenarios(1).get(0);
         run = new LiveRun(scenario, RunObserver.NONE);
         watch = new SessionWatch(run);
-        new Console(watch, new StepReader("\\fault", text, scenario), Tempo.NONE, "app")
+        new Console(
+                        watch,
+                        new StepReader("\\fault", text, scenario, run.names()),
+                        Tempo.NONE,
+                        "app")
                 .onOutput(output -> answers.put(output.line(), output));
         run.setUp();
         run.start();
@@ -109,6 +113,58 @@ class SessionWatchTest {
         assertThat(watch.traffic().points("app", now - 4, now))
                 .hasSize(4)
                 .allMatch(point -> point.ok() >= 99 && point.ok() <= 103 && point.errors() == 0);
+    }
+
+    @Test
+    void when_onlyOneVirtualClusterIsAllowed_then_theProbeOfCreateFailsLikeTheStatement()
+            throws Exception {
+        start("""
+                scenario: watched
+                clusters:
+                  demo: { nodes: 1, storage: heap, one_virtual_cluster: true, virtual_clusters: { app: { ranges: 1 } } }
+                """);
+        watch.probes().start();
+        run.simulation().runFor(SECOND);
+        assertThat(type("\\vc in system CREATE VIRTUAL CLUSTER shop")).contains("limited to one");
+        assertThat(working("system")).hasSize(5).doesNotContain(Ability.CREATE_VIRTUAL_CLUSTER);
+
+        type("\\vc in system ALTER VIRTUAL CLUSTER app STOP SERVICE");
+        assertThat(type("\\vc in system DROP VIRTUAL CLUSTER app")).contains("DROP VIRTUAL");
+        run.simulation().runFor(2 * SECOND);
+        assertThat(working("system")).containsExactly(Ability.values());
+    }
+
+    @Test
+    void when_aVirtualClusterWasCreatedAtThePrompt_then_faultsCanNameIt() throws Exception {
+        start(1);
+        String crash = "\\fault crash_sql_server: { node: n1, virtual_cluster: shop }";
+        assertThat(type(crash)).contains("there is no virtual cluster 'shop'");
+        type("\\vc in system CREATE VIRTUAL CLUSTER shop");
+        type("\\vc start shop");
+        watch.probes().start();
+        run.simulation().runFor(3 * SECOND);
+        assertThat(working("shop")).hasSize(5);
+
+        assertThat(type(crash)).contains("fault-1");
+        assertThat(run.clusters().node("n1").served()).contains("app").doesNotContain("shop");
+
+        // The earlier step is read again with the next one.
+        type("\\vc in system ALTER VIRTUAL CLUSTER shop STOP SERVICE");
+        assertThat(type("\\vc in system DROP VIRTUAL CLUSTER shop")).contains("DROP VIRTUAL");
+        assertThat(type("\\fault pause n1")).contains("fault-2");
+    }
+
+    @Test
+    void when_aLoadIsStopped_then_itsSessionsEnd() throws Exception {
+        start(1);
+        String count = "SELECT count(*) || ' sessions' FROM [SHOW SESSIONS]";
+        type("\\load start");
+        run.simulation().runFor(SECOND);
+        assertThat(type(count)).contains("9 sessions");
+
+        type("\\load stop");
+        run.simulation().runFor(11 * SECOND);
+        assertThat(type(count)).contains("1 sessions");
     }
 
     /** An epoch lease outlives the quorum of its range. */

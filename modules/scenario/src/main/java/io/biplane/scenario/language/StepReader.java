@@ -1,6 +1,6 @@
 package io.biplane.scenario.language;
 
-import io.biplane.scenario.language.bind.RangeCounts;
+import io.biplane.scenario.language.bind.LiveNames;
 import io.biplane.scenario.language.bind.ScenarioBinder;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.schema.ReadContext;
@@ -54,7 +54,7 @@ public final class StepReader {
     private final String source;
     private final String world;
     private final Scenario run;
-    private final RangeCounts present;
+    private final LiveNames present;
     /** As typed, so that later ones can name them. */
     private final List<String> steps = new ArrayList<>();
 
@@ -74,19 +74,17 @@ public final class StepReader {
      * @param run what that comes to
      */
     public StepReader(String source, String scenario, Scenario run) {
-        this(source, scenario, run, RangeCounts.NONE);
+        this(source, scenario, run, LiveNames.NONE);
     }
 
     /**
-     * The same, where steps may also name the tables and ranges that {@code present} has by then.
+     * The same, where steps may also name the virtual clusters, tables and ranges that
+     * {@code present} has by then.
      */
-    public StepReader(String source, String scenario, Scenario run, RangeCounts present) {
+    public StepReader(String source, String scenario, Scenario run, LiveNames present) {
         this.source = source;
         // Earlier steps are read again with each new one, so a dropped table stays known.
-        Map<String, Integer> seen = new TreeMap<>();
-        this.present = (virtualCluster, table) -> seen.merge(
-                virtualCluster + "." + table, present.of(virtualCluster, table), Math::max);
-
+        this.present = present.remembered();
         this.world = withoutStory(scenario);
         this.run = run;
     }

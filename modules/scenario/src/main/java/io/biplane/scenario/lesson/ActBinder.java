@@ -2,6 +2,7 @@ package io.biplane.scenario.lesson;
 
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.StepReader;
+import io.biplane.scenario.language.bind.LiveNames;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.SchemaKey;
@@ -41,7 +42,10 @@ final class ActBinder {
         this.scenario = scenario;
         this.context = context;
         this.steps = new StepReader(
-                "lesson", expanded, scenario, (any, table) -> isMentioned(table) ? 1 : 0);
+                "lesson",
+                expanded,
+                scenario,
+                new LiveNames((any, table) -> isMentioned(table) ? 1 : 0, cluster -> List.of()));
     }
 
     /** The ids of the lines so far. */

@@ -12,6 +12,9 @@ import io.biplane.sqlserver.record.TenantRecord;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Restrictions on a cluster's virtual clusters that the modelled system does not make by itself.
@@ -51,21 +54,29 @@ public record TenantPolicy(boolean enforcesCapabilities, boolean isLimitedToOne)
                 : TenantCapabilities.ALL;
     }
 
-    /** Fails with 54000 if no further virtual cluster may be added. Readers do not count. */
-    void checkRoom(List<TenantRecord> tenants) {
-        for (TenantRecord tenant : tenants) {
-            if (isLimitedToOne
-                    && !tenant.id().isSystem()
-                    && tenant.dataState() != DataState.DROPPING
-                    && tenant.replication().readerOf().isEmpty()) {
-                throw SqlError.of(
-                                SqlState.PROGRAM_LIMIT_EXCEEDED,
-                                "this cluster is limited to one virtual cluster beside system, and has \""
-                                        + tenant.name() + "\"")
-                        .hint(
-                                "Drop that one, or run without one_virtual_cluster (--one-virtual-cluster).")
-                        .toException();
-            }
+    /** Why no further virtual cluster may be added; empty if one may. Readers do not count. */
+    public Optional<SqlError> refusalToAdd(Supplier<Stream<TenantRecord>> tenants) {
+        if (!isLimitedToOne) {
+            return Optional.empty();
         }
+        return tenants.get()
+                .filter(tenant -> !tenant.id().isSystem()
+                        && tenant.dataState() != DataState.DROPPING
+                        && tenant.replication().readerOf().isEmpty())
+                .findFirst()
+                .map(
+                        tenant -> SqlError.of(
+                                        SqlState.PROGRAM_LIMIT_EXCEEDED,
+                                        "this cluster is limited to one virtual cluster beside system, and has \""
+                                                + tenant.name() + "\"")
+                                .hint(
+                                        "Drop that one, or run without one_virtual_cluster (--one-virtual-cluster)."));
+    }
+
+    /** Fails with 54000 if no further virtual cluster may be added. */
+    void checkRoom(List<TenantRecord> tenants) {
+        refusalToAdd(tenants::stream).ifPresent(refusal -> {
+            throw refusal.toException();
+        });
     }
 }

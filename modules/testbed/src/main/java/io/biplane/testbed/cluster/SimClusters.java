@@ -5,6 +5,7 @@ import io.biplane.base.id.RangeId;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.node.files.ObjectStore;
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.testbed.invariant.ClusterIsolation;
 
 import java.util.LinkedHashMap;
@@ -246,6 +247,15 @@ public final class SimClusters {
         return seed.isPinned()
                 && cluster.nodeOf(wanted).filter(SimNode::isRunning).isPresent()
                 && !cluster.leaseholder(seed.descriptor().id()).equals(Optional.of(wanted));
+    }
+
+    /** The virtual clusters that a cluster has now, with {@code system}. */
+    public List<String> virtualClustersOf(String clusterName) {
+        return all().stream()
+                .filter(cluster -> all().size() == 1 || cluster.name().equals(clusterName))
+                .flatMap(cluster -> cluster.storedTables().tenants())
+                .map(TenantRecord::name)
+                .toList();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.syntax.Tree;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -24,7 +25,8 @@ record ClusterNames(
     static final ClusterNames UNKNOWN = new ClusterNames("", Optional.empty(), Optional.empty());
 
     /** Names of a cluster of the whole file {@code tree}. */
-    static ClusterNames of(MapShape.Named<String, Fields> cluster, Tree tree, Streams streams) {
+    static ClusterNames of(
+            MapShape.Named<String, Fields> cluster, Tree tree, Streams streams, LiveNames live) {
         Fields fields = cluster.value();
         boolean isSure = fields.isSure(ClusterKeys.NODES) && fields.isSure(ClusterKeys.SPARE_NODES);
         Optional<Integer> nodes = isSure
@@ -50,12 +52,16 @@ record ClusterNames(
         return new ClusterNames(
                 cluster.key(),
                 nodes,
-                virtualClusters.map(names -> all(names, streams.createdIn(cluster.key()))));
+                virtualClusters.map(names -> all(
+                        names,
+                        streams.createdIn(cluster.key()),
+                        live.virtualClusters().apply(cluster.key()))));
     }
 
-    private static List<String> all(List<String> written, List<String> ofStreams) {
-        return Stream.of(List.of(Known.SYSTEM), written, ofStreams)
-                .flatMap(List::stream)
+    private static List<String> all(
+            List<String> written, List<String> ofStreams, Collection<String> live) {
+        return Stream.of(List.of(Known.SYSTEM), written, ofStreams, live)
+                .flatMap(Collection::stream)
                 .distinct()
                 .toList();
     }

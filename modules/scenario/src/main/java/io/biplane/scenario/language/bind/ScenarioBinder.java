@@ -58,7 +58,7 @@ public final class ScenarioBinder {
     private final List<TimelineStep> beside;
 
     /** Of the run that steps are typed into. */
-    private final RangeCounts present;
+    private final LiveNames present;
 
     /** Whether the steps come one by one while a run goes on, so that more may follow. */
     private final boolean isTyped;
@@ -75,15 +75,12 @@ public final class ScenarioBinder {
 
     /** A binding that leaves its problems in {@code context}, whose seed is the identity's. */
     public ScenarioBinder(Identity identity, ReadContext context) {
-        this(identity, context, List.of(), RangeCounts.NONE, false);
+        this(identity, context, List.of(), LiveNames.NONE, false);
     }
 
     /** The same of the steps typed so far into a run that has others {@code beside} them. */
     public ScenarioBinder(
-            Identity identity,
-            ReadContext context,
-            List<TimelineStep> beside,
-            RangeCounts present) {
+            Identity identity, ReadContext context, List<TimelineStep> beside, LiveNames present) {
         this(identity, context, beside, present, true);
     }
 
@@ -91,7 +88,7 @@ public final class ScenarioBinder {
             Identity identity,
             ReadContext context,
             List<TimelineStep> beside,
-            RangeCounts present,
+            LiveNames present,
             boolean isTyped) {
         this.present = present;
         this.isTyped = isTyped;
@@ -122,7 +119,9 @@ public final class ScenarioBinder {
         ClusterBinder clusterBinder = new ClusterBinder(context, streams);
         List<ClusterSpec> clusters = clusterFields.stream()
                 .flatMap(entry ->
-                        clusterBinder.bind(entry, ClusterNames.of(entry, tree, streams)).stream())
+                        clusterBinder
+                                .bind(entry, ClusterNames.of(entry, tree, streams, present))
+                                .stream())
                 .toList();
         long horizonNanos = horizonNanos(fields);
         List<String> loadNames =
@@ -138,7 +137,8 @@ public final class ScenarioBinder {
                         .flatMap(step -> StepIds.verb(step).stream())
                         .toList(),
                 (virtualCluster, table) -> Math.max(
-                        present.of(virtualCluster, table), toCome.of(virtualCluster, table)),
+                        present.rangeCounts().of(virtualCluster, table),
+                        toCome.of(virtualCluster, table)),
                 context);
         LoadBinder loadBinder = new LoadBinder(known, horizonNanos);
         List<LoadSpec> loads = fields.optional(ScenarioKeys.LOAD).orElse(List.of()).stream()
@@ -232,7 +232,7 @@ public final class ScenarioBinder {
     }
 
     /** None when a cluster's own name cannot be read: then nothing is sure of any. */
-    private static List<ClusterNames> names(
+    private List<ClusterNames> names(
             List<MapShape.Named<String, Fields>> clusters, Tree tree, Streams streams) {
         long written =
                 tree.at(ScenarioKeys.CLUSTERS.name()).map(Tree::keys).orElse(List.of()).stream()
@@ -241,7 +241,7 @@ public final class ScenarioBinder {
         return clusters.size() < written
                 ? List.of()
                 : clusters.stream()
-                        .map(entry -> ClusterNames.of(entry, tree, streams))
+                        .map(entry -> ClusterNames.of(entry, tree, streams, present))
                         .toList();
     }
 
