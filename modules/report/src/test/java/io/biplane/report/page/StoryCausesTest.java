@@ -80,7 +80,7 @@ class StoryCausesTest {
         "lease moves?,            lease moved,       slow disk",
         "lease waits?,            no heartbeats,     slow disk",
         "latch waits?,            slow disk,         lease moved",
-        "disk waits?,             slow disk,         slow cpu",
+        "disk waits?,             slow disk,         lease moved",
         "CPU waits?,              slow cpu,          slow disk",
         "redirects?,              lease moved,       slow disk",
         "retr(y|ies),             killed,            slow disk",
