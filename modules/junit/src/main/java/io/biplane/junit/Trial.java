@@ -30,6 +30,7 @@ import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
+import io.biplane.scenario.language.bind.LiveNames;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.FaultBudget;
@@ -392,7 +393,8 @@ final class Trial {
                             "Chaos",
                             file.expanded(seed, run.scenario().variant()),
                             run.scenario(),
-                            run.names()),
+                            new LiveNames(
+                                    run.clusters()::rangeCount, run.clusters()::virtualClustersOf)),
                     claims,
                     trace,
                     plan.test().isApplication() ? RunningTest.asApplication(body::run) : body::run);
