@@ -3,7 +3,7 @@ scenario: a hot range splits and throughput rises
 description: >-
   All clients read one range, and its leaseholder's single core is the bottleneck. After ten seconds above the threshold the range
   splits at the median of its requests. The leases of the parts then spread over the nodes. The processors are slowed down so that
-  about a hundred reads per second saturate one.
+  about 130 reads per second saturate one.
 
 clusters:
   east:
@@ -31,6 +31,6 @@ expect:
   overall: { kv.errors: 0 }
   as_written:
     overall with kv.range_split.by_load.enabled=false: { range_split: 0, lease_transferred: 0 }
-    after spread with kv.range_split.by_load.enabled=false: { kv.throughput: < 120/s }
+    after spread with kv.range_split.by_load.enabled=false: { kv.throughput: < 145/s }
     overall with kv.range_split.by_load.enabled=true: { range_split: at least 1, lease_transferred: at least 1 }
-    after spread with kv.range_split.by_load.enabled=true: { kv.throughput: "> 140/s" }
+    after spread with kv.range_split.by_load.enabled=true: { kv.throughput: "> 170/s" }
