@@ -43,7 +43,8 @@ class MutantsCommandTest {
 
     /**
      * From the change of a source to the table: commits do not prove that what they have read is
-     * unchanged, and money is lost. Without the change the seed holds, or nothing would be found.
+     * unchanged, and the history is not serializable. Without the change the seed holds, or nothing
+     * would be found.
      */
     @Test
     @Tag("slow")
@@ -63,7 +64,8 @@ class MutantsCommandTest {
         assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(Files.readString(folder.resolve("findings.tsv")))
                 .contains(
-                        "raft-vote-before-write\tdense\t60", "txn-gets-are-not-checked\tdense\t60");
+                        "raft-vote-before-write\tdense\t60",
+                        "txn-gets-are-not-checked\ttransactions\t60");
         assertThat(Files.readString(folder.resolve("table.md")))
                 .contains("| `txn-gets-are-not-checked` | ");
     }
