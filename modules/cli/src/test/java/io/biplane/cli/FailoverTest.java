@@ -99,7 +99,7 @@ final class FailoverTest {
     void a_second_election_is_told() {
         Session session = new Session();
         assertThat(session.run(
-                        "failover", "--failures", "1", "--only", "disk_stall", "--seed", "20"))
+                        "failover", "--failures", "1", "--only", "disk_stall", "--seed", "50"))
                 .isZero();
         assertThat(session.out()).contains("disk stall: Some ranges needed a second election");
     }

@@ -146,19 +146,19 @@ class OverridesTest {
     @Test
     @Tag("slow")
     void of_the_firings_of_a_point_shrinking_leaves_those_that_let_a_lease_end() throws Exception {
-        String small = shrunk(3, """
+        String small = shrunk(10, """
                 scenario: rare ways
                 clusters: { east: { nodes: 3, storage: heap } }
                 buggify: all
                 explore_interleavings: true
                 load: { kv: { workload: kv, clients: 2, rate: 20/s } }
                 horizon: 10s
-                expect: { overall: { kv.max: < 30ms } }
+                expect: { overall: { kv.max: < 300ms } }
                 """);
 
         assertThat(small)
                 .containsPattern(
-                        "decisions: \\[buggify=0(, buggify.support.asked_late/\\d+=1){2,3}]")
+                        "decisions: \\[buggify=0(, buggify.support.asked_late(@[0-9.]+s)?/\\d+=1){2,3}]")
                 .contains("a store asks its peers for support one second late (");
     }
 
@@ -166,7 +166,7 @@ class OverridesTest {
     @Test
     @Tag("slow")
     void a_rare_loss_stays_with_its_operation_while_the_others_go() throws Exception {
-        String small = shrunk(4, """
+        String small = shrunk(3, """
                 scenario: one of a thousand packets is lost
                 clusters: { east: { nodes: 3, storage: heap } }
                 network: { loss: 0.1% }

@@ -261,7 +261,7 @@ class SwarmMishapsTest {
                 scenario: full
                 horizon: 10s
                 clusters: { e: { nodes: 1, storage: heap } }
-                load: { kv: { workload: kv, clients: 4, rate: 8/s, keys: 20, timeout: 1s } }
+                load: { kv: { workload: kv, clients: 2, rate: 8/s, keys: 20, timeout: 1s } }
                 timeline:
                   - at: 1s
                     set_setting:

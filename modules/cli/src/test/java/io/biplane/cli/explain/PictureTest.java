@@ -290,8 +290,9 @@ class PictureTest {
         Session steps = session(REAL);
         assertThat(steps.run("replay", run, "--step", "--from", from, "--until", until))
                 .isZero();
-        Matcher sent =
-                Pattern.compile("txn=(" + prefix + "[0-9.]+), .*/session-").matcher(steps.out());
+        // A key of the first user table: the tenant's prefix, and then f0.
+        Matcher sent = Pattern.compile("txn=(" + prefix + "[0-9.]+), .*key=\\\\xfe\\\\x..\\\\xf0")
+                .matcher(steps.out());
         assertThat(sent.find()).isTrue();
         return sent.group(1);
     }

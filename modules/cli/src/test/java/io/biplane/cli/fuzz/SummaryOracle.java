@@ -13,6 +13,7 @@ import io.biplane.runner.api.Measure;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.expect.Bound;
+import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.language.schema.ReadContext;
@@ -302,7 +303,23 @@ final class SummaryOracle {
         } else {
             expect(what + " from", window.from(), told.fromNanos());
         }
-        expect(what + " until", window.until(), told.untilNanos());
+        if (told.threshold().metric() instanceof Metric.OfLoad metric
+                && metric.metric() == LoadMetric.UNAVAILABLE
+                && told.untilNanos() > window.until()) {
+            extension(what, metric, new Part(window.until(), told.untilNanos()));
+        } else {
+            expect(what + " until", window.until(), told.untilNanos());
+        }
+    }
+
+    /** A window of {@code unavailable} lasts until the outage at its end is over, and no longer. */
+    private void extension(String what, Metric.OfLoad metric, Part added) {
+        long firstAnswer = readings.all(metric).stream()
+                .filter(operation -> operation.isOk() && operation.doneAt() >= added.from())
+                .mapToLong(Operation::doneAt)
+                .min()
+                .orElse(parts.whole().until());
+        expect(what + " until", firstAnswer, added.until());
     }
 
     /** The phase is of all loads; a bound leaves out the ramp of its own alone. */
