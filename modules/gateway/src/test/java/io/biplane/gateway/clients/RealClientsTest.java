@@ -36,6 +36,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -84,6 +85,53 @@ class RealClientsTest {
                 .containsExactly("1");
         assertRefused(url, "INSERT INTO payments (order_id) VALUES (2)", "23503");
         assertRefused(url, "UPDATE stock SET qty = -1", "23514");
+    }
+
+    @Test
+    void pgjdbc_reads_the_metadata() throws SQLException {
+        String url = createDatabase("metadata");
+        run(url, "CREATE TYPE mood AS ENUM ('calm')");
+        run(url, "CREATE TABLE shelf (id INT PRIMARY KEY, mood mood UNIQUE)");
+        run(url, "CREATE TABLE book (id INT PRIMARY KEY, shelf INT REFERENCES shelf)");
+        try (Connection connection = DriverManager.getConnection(url)) {
+            DatabaseMetaData meta = connection.getMetaData();
+            assertThat(column(meta.getSchemas(null, "pub%"), "TABLE_SCHEM"))
+                    .containsExactly("public");
+            assertThat(column(
+                            meta.getTables(null, "public", "%", new String[] {"TABLE"}),
+                            "TABLE_NAME"))
+                    .containsExactly("book", "shelf");
+            assertThat(column(meta.getColumns(null, "public", "sh_lf", "m%"), "TYPE_NAME"))
+                    .containsExactly("mood");
+            assertThat(column(meta.getPrimaryKeys(null, "public", "book"), "COLUMN_NAME"))
+                    .containsExactly("id");
+            assertThat(column(meta.getImportedKeys(null, "public", "book"), "PKTABLE_NAME"))
+                    .containsExactly("shelf");
+            assertThat(column(meta.getExportedKeys(null, "public", "shelf"), "FKTABLE_NAME"))
+                    .containsExactly("book");
+            assertThat(column(
+                            meta.getIndexInfo(null, "public", "shelf", true, false), "COLUMN_NAME"))
+                    .containsExactlyInAnyOrder("id", "mood");
+            assertThat(column(
+                            meta.getBestRowIdentifier(null, "public", "book", 0, false),
+                            "COLUMN_NAME"))
+                    .containsExactly("id");
+            assertThat(column(meta.getTypeInfo(), "TYPE_NAME")).contains("int8", "mood");
+            assertThat(column(meta.getFunctions(null, "pg_catalog", "lowe_"), "FUNCTION_NAME"))
+                    .contains("lower");
+            assertThat(column(meta.getProcedures(null, "public", "%"), "PROCEDURE_NAME"))
+                    .isEmpty();
+            assertThat(column(meta.getUDTs(null, "public", "%", null), "type_name"))
+                    .isEmpty();
+        }
+    }
+
+    private static List<String> column(ResultSet rows, String name) throws SQLException {
+        List<String> values = new ArrayList<>();
+        while (rows.next()) {
+            values.add(rows.getString(name));
+        }
+        return values;
     }
 
     @Test

@@ -623,12 +623,14 @@ otherOperator
     | AMPERSAND
     | PIPE
     | JSON_OPERATOR
+    | LIKE_OPERATOR
     | OPERATOR LPAREN (name DOT)* operatorSymbol RPAREN
     ;
 
 operatorSymbol
     : CONCAT | MATCH | NOT_MATCH | MATCH_ANY_CASE | NOT_MATCH_ANY_CASE | EQ | NE | LT | LE | GT | GE
     | PLUS | MINUS | STAR | SLASH | DOUBLE_SLASH | PERCENT | AMPERSAND | PIPE | CARET | JSON_OPERATOR
+    | LIKE_OPERATOR
     ;
 
 sum : product ((PLUS | MINUS) product)* ;
@@ -808,6 +810,7 @@ GT : '>' ; PLUS : '+' ; MINUS : '-' ; STAR : '*' ; DOUBLE_SLASH : '//' ; SLASH :
 PERCENT : '%' ; CONCAT : '||' ; AMPERSAND : '&' ; PIPE : '|' ;
 CARET : '^' ; JSON_OPERATOR : '->' | '->>' | '#>' | '#>>' | '@>' | '<@' | '?' | '?|' | '?&' ;
 MATCH : '~' ; NOT_MATCH : '!~' ; MATCH_ANY_CASE : '~*' ; NOT_MATCH_ANY_CASE : '!~*' ;
+LIKE_OPERATOR : '~~' | '~~*' | '!~~' | '!~~*' ;
 
 PLACEHOLDER : '$' [0-9]+ ;
 INTEGER : [0-9]+ ;

@@ -211,7 +211,12 @@ final class ChangeBinder {
             TableDescriptor table,
             List<Integer> given,
             Statement.Insert insert) {
-        BoundStatement.Select bound = new QueryBinder(context).bind(select);
+        BoundStatement.Select bound = new QueryBinder(context)
+                .bindInto(
+                        select,
+                        given.stream()
+                                .map(ordinal -> table.column(ordinal).type())
+                                .toList());
         int width = bound.outputs().size();
         boolean isListImplicit = insert.columns().isEmpty();
         if (width > given.size() || !isListImplicit && width < given.size()) {

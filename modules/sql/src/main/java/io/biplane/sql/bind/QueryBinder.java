@@ -34,6 +34,9 @@ final class QueryBinder {
     private final List<Output> outputs = new ArrayList<>();
     private boolean isOpen;
 
+    /** The types of the columns that an INSERT stores the outputs in. */
+    private List<SqlType> targets = List.of();
+
     /** Present if the query is one of WITH RECURSIVE. */
     private Optional<Query.CommonTable> recursive = Optional.empty();
 
@@ -66,6 +69,12 @@ final class QueryBinder {
     /** Leaves columns without a type to the other side of a set operation. */
     BoundStatement.Select bindOpen(Statement.Select select) {
         isOpen = true;
+        return bind(select);
+    }
+
+    /** Gives a selected literal or placeholder without a type that of its target column. */
+    BoundStatement.Select bindInto(Statement.Select select, List<SqlType> targetTypes) {
+        targets = targetTypes;
         return bind(select);
     }
 
@@ -275,19 +284,26 @@ final class QueryBinder {
                 }
             } else {
                 Query.Value value = (Query.Value) item;
-                Scalar scalar = isOpen ? exprs.bind(value.expr()) : settled(exprs, value.expr());
+                Scalar scalar = isOpen
+                        ? exprs.bind(value.expr())
+                        : settled(exprs, value.expr(), nextOutputType());
                 add(scalar, value.alias().orElseGet(() -> OutputNames.of(value.expr())));
             }
         }
     }
 
-    /** Output that has no type yet is text. */
-    private static Scalar settled(ExprBinder exprs, Expr expr) {
+    /** The type of the next output if it has none of its own. */
+    private SqlType nextOutputType() {
+        return columns.size() < targets.size()
+                ? targets.get(columns.size()).base()
+                : SqlType.STRING;
+    }
+
+    /** The expression, as {@code type} if it has no type yet. */
+    private static Scalar settled(ExprBinder exprs, Expr expr, SqlType type) {
         Scalar scalar = exprs.bind(expr);
         return scalar.type().kind() == Kind.UNKNOWN
-                ? exprs.coercion()
-                        .implicit(scalar, SqlType.STRING, expr.position())
-                        .orElse(scalar)
+                ? exprs.coercion().implicit(scalar, type, expr.position()).orElse(scalar)
                 : scalar;
     }
 
@@ -310,7 +326,7 @@ final class QueryBinder {
             }
             // Parentheses around keys make no row. Source: PostgreSQL 15 manual, "GROUPING SETS".
             for (Expr part : key instanceof Expr.Row row ? row.items() : List.of(meant)) {
-                keys.add(settled(exprs, part));
+                keys.add(settled(exprs, part, SqlType.STRING));
             }
         }
         return keys;
@@ -380,7 +396,7 @@ final class QueryBinder {
                 return index;
             }
         }
-        Scalar scalar = settled(exprs, expr);
+        Scalar scalar = settled(exprs, expr, SqlType.STRING);
         int index = columns.indexOf(scalar);
         if (index >= 0) {
             return index;

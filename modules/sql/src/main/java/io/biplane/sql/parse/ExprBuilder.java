@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Expr.TruthTest;
 import io.biplane.sql.ast.Expr.TypeName;
 import io.biplane.sql.ast.Expr.UnaryOperator;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 
@@ -161,6 +162,10 @@ final class ExprBuilder {
                     ? named.getStart()
                     : named.operatorSymbol().getStart();
             int position = Names.position(named);
+            if (token.getType() == BiplaneSqlLexer.LIKE_OPERATOR) {
+                left = like(left, token.getText(), context.getChild(i + 1), position);
+                continue;
+            }
             left = context.getChild(i + 1) instanceof BiplaneSqlParser.QuantifiedContext over
                     ? quantified(operator(token), left, over, position)
                     : new Expr.Binary(
@@ -170,6 +175,19 @@ final class ExprBuilder {
                             position);
         }
         return left;
+    }
+
+    /** {@code ~~} is LIKE, {@code ~~*} is ILIKE, and a leading {@code !} negates them. */
+    private Expr like(Expr operand, String symbol, ParseTree pattern, int position) {
+        if (!(pattern instanceof BiplaneSqlParser.SumContext sum)) {
+            throw SqlError.unsupported(
+                            symbol + " with ANY or ALL",
+                            "Join the patterns with OR or AND.",
+                            position)
+                    .toException();
+        }
+        return new Expr.Like(
+                operand, sum(sum), symbol.endsWith("*"), symbol.startsWith("!"), position);
     }
 
     private Expr sum(BiplaneSqlParser.SumContext context) {

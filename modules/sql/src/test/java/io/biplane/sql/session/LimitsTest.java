@@ -347,7 +347,7 @@ class LimitsTest {
         }
     }
 
-    /** Java 17 has other digits for these than Java 25. */
+    /** {@code Double.toString} has other digits for 2e23. */
     @Test
     void when_aFloatBecomesTextOrDecimal_then_itHasTheDigitsThatPostgreSqlPrints() {
         String floats = "SELECT '2.8578753908417797e25'::FLOAT8::STRING,"
