@@ -195,6 +195,44 @@ public final class Programs {
         return order;
     }
 
+    /** They sleep longer than platform daemons may, and wait on a monitor. */
+    public static Object random_order_of_virtual_threads() throws Exception {
+        List<Integer> order = new ArrayList<>();
+        Mailbox box = new Mailbox();
+        takes(1_000, () -> {
+            try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+                for (int i = 0; i < 5; i++) {
+                    int number = i;
+                    executor.submit(() -> {
+                        assertThat(Thread.currentThread().isVirtual()).isTrue();
+                        Thread.sleep(Duration.ofSeconds(1_000));
+                        box.put(number);
+                        return null;
+                    });
+                }
+                for (int i = 0; i < 5; i++) {
+                    order.add(box.take());
+                }
+            }
+        });
+        assertThat(order).containsExactlyInAnyOrder(0, 1, 2, 3, 4);
+        return order;
+    }
+
+    public static Object thread_builders() throws Exception {
+        Runnable nap = () -> LockSupport.parkNanos(Duration.ofSeconds(100).toNanos());
+        takes(100, () -> Thread.ofPlatform().name("nap").start(nap).join());
+        takes(100, () -> Thread.ofVirtual().start(nap).join());
+        takes(100, () -> Thread.startVirtualThread(nap).join(Duration.ofSeconds(200)));
+        try (var executor =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
+            Thread first = executor.submit(Thread::currentThread).get();
+            assertThat(executor.submit(Thread::currentThread).get()).isNotSameAs(first);
+            takes(100, () -> executor.submit(nap).get());
+        }
+        return "";
+    }
+
     private static final class Mailbox {
         private static int total;
         private Integer item;

@@ -7,6 +7,7 @@ import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Database;
 import io.biplane.junit.sim.Expect;
+import io.biplane.junit.sim.Fault;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
@@ -20,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 import javax.sql.DataSource;
 
@@ -55,6 +57,27 @@ public class Features {
         assertThatThrownBy(() -> db.node("n2").dataSource().getConnection())
                 .isInstanceOf(SQLException.class);
         assertThat(Orders.number(db.dataSource(), "SELECT 7")).isEqualTo(7);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void virtual_threads_use_the_database(DataSource db, Sql sql, Chaos chaos, SimClock clock)
+            throws Exception {
+        sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
+        try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 10; i++) {
+                String insert = "INSERT INTO t VALUES (" + i + ") RETURNING k";
+                executor.submit(() -> Orders.number(db, insert));
+            }
+        }
+        Thread.ofVirtual()
+                .start(() -> {
+                    Fault kill = chaos.kill("leaseholder(main.t)");
+                    clock.run("5s");
+                    kill.heal();
+                    clock.await(kill::isOver).within("30s");
+                })
+                .join();
+        assertThat(Orders.number(db, "SELECT count(*) FROM t")).isEqualTo(10);
     }
 
     @BiplaneTest(seeds = 1)

@@ -63,6 +63,8 @@ public final class Replacements {
     /** Types and methods that need no rewriting, because what they return or run is replaced. */
     private static final Set<String> INDIRECTLY_COVERED = Set.of(
             "java/lang/Thread.<init>",
+            "java/lang/Thread.ofPlatform",
+            "java/lang/Thread.ofVirtual",
             "java/util/concurrent/CompletionService",
             "java/util/concurrent/Executors.callable",
             "java/util/concurrent/Executors.defaultThreadFactory",

@@ -1,6 +1,7 @@
 package io.biplane.jdbc.hook;
 
 import io.biplane.jdbc.substitute.SimScheduledPool;
+import io.biplane.jdbc.substitute.SimSynchronousQueue;
 import io.biplane.jdbc.substitute.SimThreadPool;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
@@ -54,6 +55,25 @@ public final class ExecutorHooks {
     @Replaces(staticOf = Executors.class)
     public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
         return SimThreadPool.cached(factory);
+    }
+
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newVirtualThreadPerTaskExecutor() {
+        return newThreadPerTaskExecutor(Thread.ofVirtual().factory());
+    }
+
+    /** Without a keep-alive time, no thread is ever idle, so each task gets a new one. */
+    @Replaces(staticOf = Executors.class)
+    public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
+        return isSimulated()
+                ? new SimThreadPool(
+                        0,
+                        Integer.MAX_VALUE,
+                        0,
+                        TimeUnit.SECONDS,
+                        new SimSynchronousQueue<>(),
+                        factory)
+                : Executors.newThreadPerTaskExecutor(factory);
     }
 
     @Replaces(staticOf = Executors.class)

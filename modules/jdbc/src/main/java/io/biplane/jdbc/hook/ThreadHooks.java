@@ -29,6 +29,18 @@ public final class ThreadHooks {
     }
 
     @Replaces
+    public static Thread start(Thread.Builder builder, Runnable task) {
+        Thread thread = builder.unstarted(task);
+        start(thread);
+        return thread;
+    }
+
+    @Replaces(staticOf = Thread.class)
+    public static Thread startVirtualThread(Runnable task) {
+        return start(Thread.ofVirtual(), task);
+    }
+
+    @Replaces
     public static void join(Thread thread) throws InterruptedException {
         join(thread, 0, 0);
     }
@@ -51,7 +63,6 @@ public final class ThreadHooks {
         }
     }
 
-    /** Since Java 19. */
     @Replaces
     public static boolean join(Thread thread, Duration timeout) throws InterruptedException {
         timedJoin(TimeUnit.NANOSECONDS, thread, TimeUnit.NANOSECONDS.convert(timeout));
@@ -101,7 +112,6 @@ public final class ThreadHooks {
         }
     }
 
-    /** Since Java 19. */
     @Replaces(staticOf = Thread.class)
     public static void sleep(Duration duration) throws InterruptedException {
         sleep(TimeUnit.NANOSECONDS, TimeUnit.NANOSECONDS.convert(duration));

@@ -87,6 +87,11 @@ public final class AppThread {
         return thread;
     }
 
+    /** Whether it is taken for housekeeping. Virtual threads are daemons whatever they do. */
+    boolean isBackground() {
+        return thread.isDaemon() && !thread.isVirtual();
+    }
+
     public boolean isDone() {
         return isDone;
     }

@@ -48,7 +48,7 @@ public final class Turns {
     private boolean isScheduling;
     private boolean isSignalled;
 
-    /** When a thread that is not a daemon last had the turn. */
+    /** When a thread that is not in the background last had the turn. */
     private long foregroundNanos;
 
     /**
@@ -260,7 +260,7 @@ public final class Turns {
                 }
                 if (!ready.isEmpty()) {
                     AppThread next = anyOf(ready);
-                    foregroundNanos = next.thread().isDaemon() ? foregroundNanos : nowNanos();
+                    foregroundNanos = next.isBackground() ? foregroundNanos : nowNanos();
                     return next;
                 }
                 advance();
@@ -290,7 +290,7 @@ public final class Turns {
                 boolean isTimed = now < wait.deadlineNanos() && wait.deadlineNanos() <= limitNanos;
                 next = isTimed ? Math.min(next, wait.deadlineNanos()) : next;
                 usesNetwork |= wait.kind() == Wait.Kind.NETWORK;
-                isForegroundTimed |= isTimed && !thread.thread().isDaemon();
+                isForegroundTimed |= isTimed && !thread.isBackground();
             }
         }
         boolean isIdle = next == Waits.FOREVER && !usesNetwork;

@@ -32,10 +32,9 @@ public final class Watchdog {
      *
      * @return the cause, the fix and the stacks if it is stuck
      */
-    @SuppressWarnings("deprecation") // threadId() needs Java 19.
     public Optional<String> check() {
         Thread holder = turns.holder().thread();
-        long cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(holder.getId());
+        long cpuNanos = cpuNanos(holder);
         if (progress != turns.progress()) {
             progress = turns.progress();
             idleChecks = 0;
@@ -60,6 +59,15 @@ public final class Watchdog {
                 "thread '" + holder.getName() + "' " + why + "\n" + Stacks.of(turns.threads());
         turns.abandon();
         return Optional.of(message);
+    }
+
+    /** The JVM has no CPU time for a virtual thread, so each check that finds it running counts. */
+    private long cpuNanos(Thread thread) {
+        if (!thread.isVirtual()) {
+            return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
+        }
+        boolean isRunning = thread.getState() == Thread.State.RUNNABLE;
+        return lastCpuNanos + (isRunning ? PERIOD_MILLIS * 1_000_000 : 0);
     }
 
     /** A thread at a breakpoint looks blocked. */

@@ -16,7 +16,15 @@ public final class RealTimeUse {
     /** Methods by owner; an empty list means all of them. */
     private static final Map<String, List<String>> REAL = Map.ofEntries(
             Map.entry(
-                    "java/lang/Thread", List.of("sleep", "start", "<init>", "startVirtualThread")),
+                    "java/lang/Thread",
+                    List.of(
+                            "sleep",
+                            "start",
+                            "<init>",
+                            "startVirtualThread",
+                            "ofVirtual",
+                            "ofPlatform")),
+            Map.entry("java/util/stream/Gatherers", List.of("mapConcurrent")),
             Map.entry("java/lang/System", List.of("currentTimeMillis", "nanoTime")),
             Map.entry("java/lang/Math", List.of("random")),
             Map.entry("java/util/UUID", List.of("randomUUID")),
