@@ -49,39 +49,40 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <akka.version>2.8.5</akka.version>
-    <jackson.version>2.22.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
+    <!-- 2026.3 depends on artifacts that are not on Maven Central. -->
     <chronicle-map.version>2026.1</chronicle-map.version>
     <antlr.version>4.13.2</antlr.version>
     <picocli.version>4.7.7</picocli.version>
-    <pgjdbc.version>42.7.13</pgjdbc.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <re2j.version>1.8</re2j.version>
-    <stringprep.version>2.2</stringprep.version>
+    <re2j.version>1.9</re2j.version>
+    <stringprep.version>2.4</stringprep.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <junit.version>5.14.4</junit.version>
-    <asm.version>9.10.1</asm.version>
+    <junit.version>5.14.5</junit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
-    <flyway.version>13.13.0</flyway.version>
-    <hibernate.version>7.4.17.Final</hibernate.version>
+    <flyway.version>13.15.0</flyway.version>
+    <hibernate.version>7.4.18.Final</hibernate.version>
     <!-- The last release under Apache-2.0. -->
     <liquibase.version>4.33.0</liquibase.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- The compiler creates this folder. Under this name it marks classes that were not linted; see profile "relint". -->
     <compiler.generated>${project.build.directory}/unlinted</compiler.generated>
     <!-- Chronicle Map defines classes at run time and compiles some with the JDK's own javac. -->
-    <jvm.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</jvm.opens>
+    <jvm.opens>--sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED -Dchronicle.analytics.disable=true -Dchronicle.announcer.disable=true</jvm.opens>
     <!-- Which tests run when. -->
     <surefire.excludedGroups>slow,nightly</surefire.excludedGroups>
     <surefire.groups/>
@@ -142,7 +143,13 @@
       </dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
-      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version>
+        <exclusions>
+          <!-- Annotations that nothing reads at run time. -->
+          <exclusion><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>com.ongres.stringprep</groupId><artifactId>stringprep</artifactId><version>${stringprep.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
@@ -177,15 +184,16 @@
             <compilerArgs>
               <!-- Text joined by a call site of its own costs a millisecond at its first use. -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- Not: resources that are opened for their closing alone, annotations without a processor, class paths. -->
-              <arg>-Xlint:all,-try,-processing,-path,-options,-classfile</arg>
+              <!-- Not: resources that are opened for their closing alone, annotations without a processor, class paths,
+                   and constructors that register their object. -->
+              <arg>-Xlint:all,-try,-processing,-path,-options,-classfile,-this-escape</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
+          <artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
-            <argLine>@{coverage.agent} ${tests.agent} ${jvm.opens} ${tests.compilers} ${tests.pages} ${tests.memory} -Dfile.encoding=UTF-8</argLine>
+            <argLine>@{coverage.agent} ${tests.agent} ${jvm.opens} ${tests.compilers} ${tests.pages} ${tests.memory}</argLine>
             <excludedGroups>${surefire.excludedGroups}</excludedGroups>
             <groups>${surefire.groups}</groups>
             <trimStackTrace>false</trimStackTrace>
@@ -205,17 +213,17 @@
             </statelessTestsetReporter>
           </configuration>
         </plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.1</version></plugin>
-        <plugin><artifactId>maven-invoker-plugin</artifactId><version>3.9.1</version></plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
-        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-invoker-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.antlr</groupId><artifactId>antlr4-maven-plugin</artifactId><version>${antlr.version}</version></plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <java>
               <includes><include>src/*/java/**/*.java</include></includes>
@@ -224,7 +232,7 @@
             </java>
           </configuration>
         </plugin>
-        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version></plugin>
+        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -236,8 +244,8 @@
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8.7,)</version><message>Biplane builds with Maven 3.8.7 or newer.</message></requireMavenVersion>
-                <requireJavaVersion><version>[17,)</version><message>Biplane builds with a JDK 17 or newer.</message></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version><message>Biplane builds with Maven 3.10 or newer.</message></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version><message>Biplane builds with a JDK 25 or newer.</message></requireJavaVersion>
                 <bannedDependencies>
                   <excludes>
                     <exclude>com.typesafe.akka:*:[2.8.6,)</exclude>
@@ -257,16 +265,16 @@
   </build>
 
   <profiles>
-    <!-- A simulation waits for memory. Later Javas warn where large pages are off. -->
+    <!-- A simulation waits for memory. The log option hides the warning where large pages are off. -->
     <profile>
       <id>large-pages</id>
-      <activation><jdk>17</jdk><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
-      <properties><tests.pages>-XX:+UseTransparentHugePages</tests.pages></properties>
+      <activation><file><exists>/sys/kernel/mm/transparent_hugepage/enabled</exists></file></activation>
+      <properties><tests.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.pages></properties>
     </profile>
-    <!-- Later compilers add warnings. JDK 17 is the one whose warnings fail the build. -->
+    <!-- Later compilers add warnings. JDK 25 is the one whose warnings fail the build. -->
     <profile>
       <id>later-jdk</id>
-      <activation><jdk>[18,)</jdk></activation>
+      <activation><jdk>[26,)</jdk></activation>
       <properties><warnings.fail>false</warnings.fail></properties>
     </profile>
     <!-- The format check, Error Prone and NullAway. -Dlint.skip turns them off. -->

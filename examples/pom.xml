@@ -48,7 +48,7 @@
           </execution>
           <execution>
             <id>pgjdbc</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
-            <configuration><artifact>org.postgresql:postgresql:42.7.13</artifact></configuration>
+            <configuration><artifact>org.postgresql:postgresql:42.7.15</artifact></configuration>
           </execution>
           <execution>
             <id>hikari</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
@@ -56,11 +56,11 @@
           </execution>
           <execution>
             <id>flyway</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
-            <configuration><artifact>org.flywaydb:flyway-database-postgresql:13.13.0</artifact></configuration>
+            <configuration><artifact>org.flywaydb:flyway-database-postgresql:13.15.0</artifact></configuration>
           </execution>
           <execution>
             <id>hibernate</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
-            <configuration><artifact>org.hibernate.orm:hibernate-core:7.4.17.Final</artifact></configuration>
+            <configuration><artifact>org.hibernate.orm:hibernate-core:7.4.18.Final</artifact></configuration>
           </execution>
         </executions>
       </plugin>
@@ -76,7 +76,7 @@
           <goals><goal>test</goal></goals>
           <!-- Neither Maven nor tests run for long enough to be worth more. -->
           <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</mavenOpts>
-          <properties><argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m ${tests.pages}</argLine></properties>
+          <properties><argLine>--sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m ${tests.pages}</argLine></properties>
           <postBuildHookScript>../../../readme.groovy</postBuildHookScript>
           <streamLogsOnFailures>true</streamLogsOnFailures>
           <!-- All that they do is to test: with -DskipTests a user only wants what he may depend on. -->

@@ -1,7 +1,7 @@
 import groovy.xml.XmlSlurper
 
-// Runs after each project: what Surefire reports of it is what its README says. The folder is not told, and is the one whose log is written now.
-def project = new File(basedir, 'target/projects').listFiles().findAll { new File(it, 'build.log').exists() }.max { new File(it, 'build.log').lastModified() }
+// Runs after each project: what Surefire reports of it is what its README says.
+def project = basedir
 def log = new File(project, 'build.log').getText('UTF-8')
 def readme = new File(project, 'README.md').getText('UTF-8')
 def suites = new File(project, 'target/surefire-reports').listFiles().findAll { it.name ==~ /TEST-.*\.xml/ }.collect { new XmlSlurper().parse(it) }

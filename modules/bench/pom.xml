@@ -24,7 +24,7 @@
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
     <!-- Apache-2.0; the baseline of RaftBench, used nowhere else. -->
-    <dependency><groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>0.7</version>
+    <dependency><groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>0.9</version>
       <!-- It names a Maven plugin as a library by mistake. -->
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

@@ -27,7 +27,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <!-- Reads junit.xml as build servers' reports do. -->
-    <dependency><groupId>org.apache.maven.surefire</groupId><artifactId>surefire-report-parser</artifactId><version>3.6.0</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.maven.surefire</groupId><artifactId>surefire-report-parser</artifactId><version>3.7.0</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -73,8 +73,7 @@
                 <property name="picocli" value="${lib}/picocli-${picocli.version}.jar"/>
                 <copy file="src/main/start/training.yaml" todir="${lib}/start"/>
                 <exec executable="${java.home}/bin/java" failonerror="true">
-                  <arg line="${jvm.opens} --add-exports=java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED -XX:TieredStopAtLevel=1"/>
-                  <arg value="-Xbootclasspath/a:${picocli}"/>
+                  <arg line="${jvm.opens} -XX:TieredStopAtLevel=1"/>
                   <arg value="-cp"/><arg value="${lib}/${project.build.finalName}.jar"/>
                   <arg value="io.biplane.cli.start.StartFiles"/>
                   <arg value="${lib}/start"/><arg value="${picocli}"/>

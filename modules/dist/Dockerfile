@@ -1,5 +1,5 @@
 # An image of the command, from the delivery archive: after 'mvn package', docker build -t biplane modules/dist
-ARG JAVA=eclipse-temurin:17-jre
+ARG JAVA=eclipse-temurin:25-jre
 
 FROM ${JAVA} AS unpacked
 ARG VERSION=0.1.0-SNAPSHOT

@@ -113,10 +113,10 @@
       <id>nightly</id>
       <properties><jbang.skip>false</jbang.skip></properties>
     </profile>
-    <!-- The same with a Java of its own, wherever jlink has the modules to make one of; -P'!with-java' leaves it out. -->
+    <!-- The same with a Java of its own, made by jlink; -P'!with-java' leaves it out. -->
     <profile>
       <id>with-java</id>
-      <activation><file><exists>${java.home}/jmods/java.base.jmod</exists></file></activation>
+      <activation><file><exists>${java.home}/bin/jlink</exists></file></activation>
       <build>
         <plugins>
           <plugin>

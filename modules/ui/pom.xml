@@ -15,7 +15,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The tests share one browser. -->
     <tests.parallel>false</tests.parallel>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
   </properties>
 
   <dependencies>

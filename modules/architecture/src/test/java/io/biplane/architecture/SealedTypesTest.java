@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Java 17 has no type switch that the compiler finds gaps in, and in Akka a forgotten message is
+ * The compiler finds no gaps in a chain of {@code instanceof}, and in Akka a forgotten message is
  * silent. So who tells apart the kinds of a sealed type names each of them: by {@code instanceof},
  * by {@code onMessage(Kind.class, …)}, or by a cast whose result is used.
  */

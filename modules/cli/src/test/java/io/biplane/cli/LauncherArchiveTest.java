@@ -53,7 +53,7 @@ class LauncherArchiveTest {
         Files.createDirectories(root.resolve("lib/start"));
         Files.createFile(root.resolve("lib/biplane-cli-0.jar"));
         Files.writeString(root.resolve("lib/start/build-id"), "3fa9c1d2\n");
-        java(folder.resolve("jre"), "17.0.9");
+        java(folder.resolve("jre"), "25.0.3");
     }
 
     private static void java(Path home, String version) throws IOException {
@@ -130,7 +130,7 @@ class LauncherArchiveTest {
         launch(0, waiting());
         Files.writeString(root.resolve("lib/start/build-id"), "00000000\n");
         assertThat(launch(0, waiting())).contains(ARCHIVE);
-        java(folder.resolve("jre"), "21.0.1");
+        java(folder.resolve("jre"), "26.0.1");
         assertThat(launch(0, waiting())).contains(ARCHIVE);
         assertThat(trainings()).isEqualTo(3);
         try (Stream<Path> left = Files.list(folder.resolve(".cache/biplane"))) {
@@ -252,7 +252,7 @@ class LauncherArchiveTest {
 
     @Test
     void when_theArchiveHasAJavaOfItsOwn_then_thatIsTaken() throws Exception {
-        java(root.resolve("runtime"), "17.0.9");
+        java(root.resolve("runtime"), "25.0.3");
         assertThat(launch(0, Map.of("CI", "true")))
                 .startsWith(root.resolve("runtime/bin/java").toString());
     }
@@ -260,7 +260,7 @@ class LauncherArchiveTest {
     @Test
     void when_javaIsTooOld_then_aJreIsAskedFor() throws Exception {
         java(folder.resolve("jre"), "11.0.2");
-        assertThat(launch(70, Map.of())).contains("is too old", "install a JRE 17");
+        assertThat(launch(70, Map.of())).contains("is too old", "install a JRE 25");
     }
 
     @Test

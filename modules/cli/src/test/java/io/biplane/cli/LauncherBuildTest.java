@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 class LauncherBuildTest {
     private static final String MAVEN = """
             #!/bin/sh
-            [ "$2" != -v ] || { echo 'Apache Maven 3.9.9'; exit; }
+            [ "$2" != -v ] || { echo 'Apache Maven 3.10.3'; exit; }
             read -r goes_on # when the test closes its input
             for module in modules/*; do
                 mkdir -p "$module/target/classes"
@@ -64,7 +64,7 @@ class LauncherBuildTest {
             write("modules/" + module + "/src/main/resources/own.conf", module);
         }
         write("modules/kv/src/main/resources/reference.conf", "names of kv");
-        write("jdk/release", "JAVA_VERSION=\"17.0.9\"\n");
+        write("jdk/release", "JAVA_VERSION=\"25.0.3\"\n");
         script("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
         script("jdk/bin/javac", "#!/bin/sh\n");
         script("maven/mvn", MAVEN);

@@ -24,7 +24,7 @@ class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
             if [ "$1" = -version ]; then
-                echo 'openjdk version "17.0.1"' >&2
+                echo 'openjdk version "25.0.1"' >&2
             else
                 printf '%s\\n' "$@"
             fi
@@ -219,37 +219,34 @@ class LauncherTest {
     }
 
     @Test
-    void when_javaWouldWarnAboutUnsafe_then_itIsAllowed_andOlderJavaGetsNoSuchFlag()
-            throws Exception {
+    void when_javaWouldWarnAboutUnsafe_then_itIsAllowed() throws Exception {
         String flag = "--sun-misc-unsafe-memory-access=allow";
         release("JAVA_VERSION=\"25.0.3\"\n");
         assertThat(launch(Map.of(), "run", "x.yaml")).containsSubsequence(flag, "-jar");
-        release("JAVA_VERSION=\"22.0.2\"\n");
-        assertThat(launch(Map.of(), "run", "x.yaml")).doesNotContain(flag);
     }
 
     @Test
     void when_theJdkSaysWhichItIs_then_itIsNotStartedToBeAsked() throws Exception {
         javaThatIsNotAsked();
-        release("IMPLEMENTOR=\"Somebody\"\nJAVA_VERSION=\"21.0.2\"\n");
+        release("IMPLEMENTOR=\"Somebody\"\nJAVA_VERSION=\"26.0.2\"\n");
         assertThat(launch(Map.of(), "--version")).endsWith("--version");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.8.0_292", "11", "16.0.1"})
+    @ValueSource(strings = {"1.8.0_292", "17", "24.0.2"})
     void when_theJdkIsTooOld_then_itIsRefused(String version) throws Exception {
         release("JAVA_VERSION=\"" + version + "\"\n");
         Process process = process(Map.of(), "--version").start();
         String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isEqualTo(70);
-        assertThat(text).contains("is too old", "install a JDK 17");
+        assertThat(text).contains("is too old", "install a JDK 25");
     }
 
     /** Each of the three makes an archive useless, so that it would be opened in vain. */
     @Test
     void when_theArchiveOfClassesIsOfThisBuildJavaAndPlace_then_itIsUsedAndElseNot()
             throws Exception {
-        String java = "JAVA_VERSION=\"17.0.9\"\nJAVA_RUNTIME_VERSION=\"17.0.9+9\"\n";
+        String java = "JAVA_VERSION=\"25.0.3\"\nJAVA_RUNTIME_VERSION=\"25.0.3+9\"\n";
         release(java);
         Path lib = root.toRealPath().resolve("modules/cli/target/lib");
         Path made =
@@ -257,21 +254,21 @@ class LauncherTest {
         Files.createFile(made.resolve("classes.jsa"));
         Files.createDirectory(lib.resolve("start"));
         Files.writeString(lib.resolve("start/build-id"), "3fa9c1d2\nand more");
-        Files.writeString(made.resolve("key"), "3fa9c1d2 17.0.9+9 " + lib + "\n");
+        Files.writeString(made.resolve("key"), "3fa9c1d2 25.0.3+9 " + lib + "\n");
         String archive = "-XX:SharedArchiveFile=" + made + "/classes.jsa";
         Map<String, String> mine = Map.of("BIPLANE_JAVA_OPTS", "-Xshare:off");
         assertThat(launch(mine, "run", "x"))
                 .contains(archive)
                 .containsSubsequence("-Xshare:auto", "-Xshare:off", "-jar");
-        release(java.replace("17.0.9+9", "17.0.9+10"));
+        release(java.replace("25.0.3+9", "25.0.3+10"));
         assertThat(launch(mine, "run", "x")).doesNotContain(archive);
         release(java);
         Files.writeString(lib.resolve("start/build-id"), "00000000\nand more");
         assertThat(launch(mine, "run", "x")).doesNotContain(archive);
         Files.writeString(lib.resolve("start/build-id"), "3fa9c1d2\nand more");
-        Files.writeString(made.resolve("key"), "3fa9c1d2 17.0.9+9 /elsewhere/lib\n");
+        Files.writeString(made.resolve("key"), "3fa9c1d2 25.0.3+9 /elsewhere/lib\n");
         assertThat(launch(mine, "run", "x")).doesNotContain(archive);
-        Files.writeString(made.resolve("key"), "3fa9c1d2 17.0.9+9 " + lib + "\n");
+        Files.writeString(made.resolve("key"), "3fa9c1d2 25.0.3+9 " + lib + "\n");
         assertThat(launch(mine, "run", "x")).contains(archive);
         Files.delete(made.resolve("classes.jsa"));
         assertThat(launch(mine, "run", "x")).doesNotContain(archive);

@@ -50,7 +50,7 @@ class ConsoleLauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.10.5", "1.14.4", "6.1.3"})
+    @ValueSource(strings = {"1.10.5", "1.14.5", "6.1.3"})
     void each_console_shows_seeds_and_messages(String version) throws Exception {
         Path console = CONSOLES.resolve("junit-platform-console-standalone-" + version + ".jar");
         assertThat(console).exists();

@@ -28,7 +28,7 @@ public final class ChildJvm {
                         || flag.startsWith("-XX:MetaspaceSize")
                         || flag.equals("-XX:+UseTransparentHugePages")
                         || flag.startsWith("-Dchronicle")
-                        || flag.startsWith("-Dfile.encoding"))
+                        || flag.startsWith("--sun-misc-unsafe"))
                 .forEach(command::add);
         command.add("-XX:+UseSerialGC");
         command.addAll(flags);

@@ -59,7 +59,7 @@ final class ChildProcess {
                 .inheriting(argument -> argument.startsWith("--add-")
                         || argument.startsWith("-Dchronicle")
                         || argument.startsWith("-XX:") && !argument.endsWith("GC")
-                        || argument.startsWith("-Dfile.encoding"))
+                        || argument.startsWith("--sun-misc-unsafe"))
                 .withFlags(List.of(MEMORY, "-XX:+UseSerialGC"))
                 .process(SweepChild.class.getName(), arguments)
                 .redirectErrorStream(true)

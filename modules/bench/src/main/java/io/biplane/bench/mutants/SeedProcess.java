@@ -32,7 +32,7 @@ final class SeedProcess implements AutoCloseable {
                 .withClassPath(classPath)
                 .inheriting(flag -> flag.startsWith("--add-")
                         || flag.startsWith("-Dchronicle")
-                        || flag.startsWith("-Dfile.encoding")
+                        || flag.startsWith("--sun-misc-unsafe")
                         || flag.matches("-XX:.*(Tiered|Inline|HugePages|StackTrace).*"))
                 .withFlags(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Xmn1000m"))
                 .withFlags(flags)

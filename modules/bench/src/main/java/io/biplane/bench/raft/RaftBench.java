@@ -24,7 +24,7 @@ public final class RaftBench {
     private static final int ROUNDS = 5;
     private static final long ROUND_NANOS = 1_000_000_000L;
 
-    private static final String BASELINE = "MicroRaft 0.7 in the same loop";
+    private static final String BASELINE = "MicroRaft 0.9 in the same loop";
 
     private RaftBench() {}
 

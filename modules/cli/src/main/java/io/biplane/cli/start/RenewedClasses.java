@@ -3,6 +3,10 @@ package io.biplane.cli.start;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassFileVersion;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeTransform;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -11,27 +15,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Writes a library's classes again in the form of Java 8. The virtual machine archives no class
- * older than Java 6, as those of the command line's library are: they have no stack maps and are
- * checked by an old verifier, which looks at every path through them with each start.
+ * Writes a library's classes again in the form of Java 8. Classes older than Java 6, such as
+ * picocli's, have no stack maps. The JVM verifies them at each start, even from a class archive,
+ * with an old verifier that follows every path through them.
  *
- * <p>The maps are worked out by the copy of ASM that JDK 17 has for itself, which is why this needs
- * {@code --add-exports=java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED}, and the library on
- * the boot class path, where that copy looks for the types it compares. Without them, or on a JDK
- * that has no ASM, nothing is written and the library's own classes are used.
- *
- * <p>Source: JVM specification §4.10.1; {@code SystemDictionaryShared::check_for_exclusion} of
- * OpenJDK 17 ("old class").
+ * <p>Source: JVM specification §4.10.1.
  */
 final class RenewedClasses {
-    private static final String ASM = "jdk.internal.org.objectweb.asm.";
-    /** The version of class files of Java 8. */
-    private static final byte JAVA_8 = 52;
-    /** {@code ClassWriter.COMPUTE_FRAMES}. */
-    private static final int COMPUTE_FRAMES = 2;
-    /** {@code ClassReader.SKIP_FRAMES}. */
-    private static final int SKIP_FRAMES = 4;
-
     private RenewedClasses() {}
 
     /**
@@ -39,10 +29,8 @@ final class RenewedClasses {
      *
      * @param library the top folder of its packages: {@code picocli}
      * @return how many were written
-     * @throws ReflectiveOperationException when this JDK has no such ASM, or does not export it
      */
-    static int add(Path jar, Path libraryJar, String library)
-            throws IOException, ReflectiveOperationException {
+    static int add(Path jar, Path libraryJar, String library) throws IOException {
         try (FileSystem in = FileSystems.newFileSystem(libraryJar);
                 FileSystem out = FileSystems.newFileSystem(jar);
                 Stream<Path> all = Files.walk(in.getPath("/", library))) {
@@ -59,17 +47,15 @@ final class RenewedClasses {
         }
     }
 
-    private static byte[] renewed(byte[] old) throws ReflectiveOperationException {
-        byte[] bytes = old.clone();
-        bytes[7] = JAVA_8;
-        Class<?> readers = Class.forName(ASM + "ClassReader");
-        Class<?> writers = Class.forName(ASM + "ClassWriter");
-        Object writer = writers.getConstructor(int.class).newInstance(COMPUTE_FRAMES);
-        readers.getMethod("accept", Class.forName(ASM + "ClassVisitor"), int.class)
-                .invoke(
-                        readers.getConstructor(byte[].class).newInstance((Object) bytes),
-                        writer,
-                        SKIP_FRAMES);
-        return (byte[]) writers.getMethod("toByteArray").invoke(writer);
+    /** Rebuilding a method's body generates its stack maps. */
+    private static byte[] renewed(byte[] old) {
+        ClassFile classFile = ClassFile.of(ClassFile.StackMapsOption.GENERATE_STACK_MAPS);
+        ClassTransform version = (builder, element) -> builder.with(
+                element instanceof ClassFileVersion
+                        ? ClassFileVersion.of(ClassFile.JAVA_8_VERSION, 0)
+                        : element);
+        return classFile.transformClass(
+                classFile.parse(old),
+                version.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)));
     }
 }

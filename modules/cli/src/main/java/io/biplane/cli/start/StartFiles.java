@@ -28,12 +28,8 @@ public final class StartFiles {
         Path generated = folder.resolve("generated.new");
         Files.deleteIfExists(generated);
         GeneratedClasses.write(generated, classPath);
-        try {
-            int count = RenewedClasses.add(generated, Path.of(arguments[1]), "picocli");
-            System.out.println(count + " classes of picocli renewed");
-        } catch (ReflectiveOperationException other) {
-            System.out.println("picocli's classes stay as they are: " + other);
-        }
+        int count = RenewedClasses.add(generated, Path.of(arguments[1]), "picocli");
+        System.out.println(count + " classes of picocli renewed");
         Files.move(generated, folder.resolve("generated.jar"), StandardCopyOption.ATOMIC_MOVE);
         BuildId.remember(classPath);
     }

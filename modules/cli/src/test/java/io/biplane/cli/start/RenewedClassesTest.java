@@ -39,15 +39,14 @@ class RenewedClassesTest {
         return text;
     }
 
-    /**
-     * Whence the library's classes come to a program that has an archive of its own; with JDK 17
-     * and the classes as they are delivered, from their jar.
-     */
+    /** The log of class loading and verification of a program that has an archive of its own. */
     private String sources(String classPath) throws Exception {
         String archive = folder.resolve("classes.jsa").toString();
         String[] program = {"-cp", classPath, "picocli.AutoComplete", "--help"};
         java(with("-XX:ArchiveClassesAtExit=" + archive, program));
-        return java(with("-XX:SharedArchiveFile=" + archive, with("-Xlog:class+load", program)));
+        return java(with(
+                "-XX:SharedArchiveFile=" + archive,
+                with("-Xlog:class+load,verification", program)));
     }
 
     private static String[] with(String option, String... program) {
@@ -62,8 +61,6 @@ class RenewedClassesTest {
                 "--add-exports=java.base/sun.nio.ch=ALL-UNNAMED",
                 "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
                 "--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED",
-                "--add-exports=java.base/jdk.internal.org.objectweb.asm=ALL-UNNAMED",
-                "-Xbootclasspath/a:" + LIBRARY,
                 "-cp",
                 System.getProperty("java.class.path"),
                 StartFiles.class.getName(),
@@ -73,6 +70,9 @@ class RenewedClassesTest {
         String both = folder.resolve("generated.jar") + File.pathSeparator + LIBRARY;
         assertThat(sources(both))
                 .contains("Usage: picocli.AutoComplete")
-                .contains("picocli.CommandLine source: shared objects file");
+                .contains("picocli.CommandLine source: shared objects file")
+                .doesNotContain("Verifying class picocli.CommandLine with old format");
+        assertThat(sources(LIBRARY))
+                .contains("Verifying class picocli.CommandLine with old format");
     }
 }

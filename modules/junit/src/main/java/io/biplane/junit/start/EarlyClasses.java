@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -101,11 +100,10 @@ public final class EarlyClasses implements LauncherDiscoveryListener, TestExecut
             try {
                 if (line.endsWith(NEVER_RUN)) {
                     String name = line.substring(0, line.length() - NEVER_RUN.length());
-                    Objects.requireNonNull(Class.forName(name, false, loader));
+                    Class.forName(name, false, loader);
                 } else {
                     // Asking a class for its constructors links it, and does not initialize it.
-                    Objects.requireNonNull(
-                            Class.forName(line, false, loader).getDeclaredConstructors());
+                    var _ = Class.forName(line, false, loader).getDeclaredConstructors();
                 }
             } catch (ClassNotFoundException | LinkageError otherVersion) {
                 // Of a library that the project has in another version: loaded when it is needed.

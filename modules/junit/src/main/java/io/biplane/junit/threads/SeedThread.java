@@ -5,11 +5,9 @@ import io.biplane.jdbc.thread.Watchdog;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -32,16 +30,8 @@ public final class SeedThread {
     /** A run that has no other thread, and waits for one future so often, waits for ever. */
     private static final int JOIN_WAITS = 50;
 
-    /**
-     * Groups that no run has, the last one first. They are used again because Java 17 never forgets
-     * one.
-     */
-    private static final Deque<Group> FREE = new ConcurrentLinkedDeque<>();
-
-    private final Group group;
+    private final Group group = new Group();
     private final Thread thread;
-    /** Daemons that earlier runs have left in the group. */
-    private final List<Thread> inherited;
     /** What the first other thread that called was told. */
     private final AtomicReference<IllegalStateException> foreignCall = new AtomicReference<>();
 
@@ -50,7 +40,7 @@ public final class SeedThread {
 
     /** A run's thread, and all that were started by a thread of the group. */
     private static final class Group extends ThreadGroup {
-        /** The run that has it; empty while it is free. */
+        /** The run that has it; empty once that has ended. */
         private volatile Optional<SeedThread> run = Optional.empty();
 
         Group() {
@@ -58,9 +48,7 @@ public final class SeedThread {
         }
     }
 
-    private SeedThread(Group group, Runnable task) {
-        this.group = group;
-        this.inherited = members();
+    private SeedThread(Runnable task) {
         this.thread = new Thread(group, task, "biplane-seed");
         // What it starts is a daemon only where somebody says so.
         thread.setDaemon(false);
@@ -75,8 +63,7 @@ public final class SeedThread {
      */
     public static <T> T call(String what, Supplier<T> run) {
         FutureTask<T> task = new FutureTask<>(run::get);
-        SeedThread own =
-                new SeedThread(Optional.ofNullable(FREE.poll()).orElseGet(Group::new), task);
+        SeedThread own = new SeedThread(task);
         own.group.run = Optional.of(own);
         own.thread.start();
         try {
@@ -140,22 +127,16 @@ public final class SeedThread {
 
     /**
      * Whether the run has no thread that may still complete a future. One that waits without a
-     * limit does not, such as the idle daemon which Chronicle Map starts with its first store; nor
-     * does an earlier run's daemon that is parked, as that of a scheduler is.
+     * limit does not, such as the idle daemon which Chronicle Map starts with its first store.
      */
     private boolean isAlone() {
-        return members().stream()
-                .allMatch(one -> one.getState() == Thread.State.WAITING
-                        || inherited.contains(one) && LockSupport.getBlocker(one) != null);
+        return members().stream().allMatch(one -> one.getState() == Thread.State.WAITING);
     }
 
     private void end(String what) throws InterruptedException {
         thread.join();
         List<Thread> left = leftBehind();
         group.run = Optional.empty();
-        if (left.isEmpty()) {
-            FREE.push(group);
-        }
         IllegalStateException call = foreignCall.get();
         if (call != null) {
             throw new ExtensionConfigurationException(
@@ -196,7 +177,7 @@ public final class SeedThread {
         return ofGroup().filter(run -> run.thread == Thread.currentThread());
     }
 
-    /** The run that has started this thread; a daemon may be left from an earlier one. */
+    /** The run that has started this thread; empty for a daemon. */
     private static Optional<SeedThread> ofGroup() {
         Thread here = Thread.currentThread();
         return !here.isDaemon() && here.getThreadGroup() instanceof Group group

@@ -238,7 +238,7 @@ class HostFaultsTest {
         boolean stalled = false;
         for (ActiveFault active : begun) {
             if (active.fault() instanceof HostFault.SlowCpu slow) factor *= slow.factor();
-            if (active.fault() instanceof HostFault.ClockDrift drift) ppm += drift.ppm();
+            if (active.fault() instanceof HostFault.ClockDrift drift) ppm += (long) drift.ppm();
             paused |= active.fault() instanceof HostFault.Pause;
             stalled |= active.fault() instanceof HostFault.DiskStall;
         }

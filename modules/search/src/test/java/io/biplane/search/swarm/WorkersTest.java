@@ -45,7 +45,7 @@ class WorkersTest {
         Phaser both = new Phaser(2);
         ConcurrentSkipListSet<Long> threads = new ConcurrentSkipListSet<>();
         IntFunction<Workers.Job> jobs = number -> {
-            long own = Thread.currentThread().getId();
+            long own = Thread.currentThread().threadId();
             threads.add(own);
             both.arriveAndAwaitAdvance();
             if (own == threads.last()) {
@@ -66,9 +66,9 @@ class WorkersTest {
         Phaser both = new Phaser(2);
         ConcurrentSkipListSet<Long> threads = new ConcurrentSkipListSet<>();
         IntFunction<Workers.Job> jobs = number -> {
-            threads.add(Thread.currentThread().getId());
+            threads.add(Thread.currentThread().threadId());
             both.arriveAndAwaitAdvance();
-            if (Thread.currentThread().getId() == threads.first()) {
+            if (Thread.currentThread().threadId() == threads.first()) {
                 both.arriveAndAwaitAdvance();
                 throw new IllegalArgumentException("while the other settles");
             }

@@ -108,7 +108,7 @@ public final class GeneratedClasses {
             throw new IllegalStateException("this Java cannot compile");
         }
         List<String> all = new ArrayList<>(options);
-        all.addAll(List.of("--release", "17"));
+        all.addAll(List.of("--release", "25"));
         StringWriter messages = new StringWriter();
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {

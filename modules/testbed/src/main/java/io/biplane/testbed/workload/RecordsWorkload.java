@@ -27,7 +27,6 @@ public final class RecordsWorkload implements Workload {
 
     private static final String INDEX = "by_label";
 
-    /** The table was replaced. */
     /** What a {@code ddl} is invoked with whose {@code DROP} and {@code CREATE} commit apart. */
     public static final String STEP_BY_STEP = "table, step by step";
 
@@ -37,6 +36,7 @@ public final class RecordsWorkload implements Workload {
     /** Stands between the bounds of a scan that asks for the last row first. */
     public static final String DESCENDING = "descending";
 
+    /** The table was replaced. */
     private static final Step DONE = new Step.Result("table");
 
     private static final String COLUMNS = "id, label, value";
