@@ -75,7 +75,7 @@
     <hibernate.version>7.4.18.Final</hibernate.version>
     <!-- The last release under Apache-2.0. -->
     <liquibase.version>4.33.0</liquibase.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
