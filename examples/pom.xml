@@ -13,8 +13,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- These repeat chaos-test with another JUnit or another scenario; -Pthorough builds them. -->
-    <examples.skipped>(junit-.*|outage-as-test).pom.xml</examples.skipped>
+    <!-- Only -Pthorough builds these. -->
+    <examples.skipped>(junit-.*|own-.*|outage-as-test).pom.xml</examples.skipped>
   </properties>
 
   <dependencies>

@@ -47,6 +47,7 @@ class ShrinkTest {
 
     /** The expectation is broken by one fault; it is the one that is left, and its file replays. */
     @Test
+    @Tag("slow")
     void a_failing_run_shrinks_to_the_fault_that_matters() throws Exception {
         Path out = folder.resolve("small.yaml");
         Session session = new Session();

@@ -145,6 +145,7 @@ class SwarmFiguresTest {
 
     /** These seeds draw the first pause alone. */
     @Test
+    @Tag("slow")
     void a_step_that_every_seed_leaves_out_misses_it_too() throws Exception {
         assertThat(summary(
                         "{ at: 1s, id: a, pause: n1, for: 100ms }, { at: 3s, id: b, pause: n1, for: 100ms }",

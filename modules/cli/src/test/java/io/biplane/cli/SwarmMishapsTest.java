@@ -391,6 +391,7 @@ class SwarmMishapsTest {
     }
 
     @Test
+    @Tag("slow")
     void no_file_makes_up_for_the_runs_of_another() throws IOException {
         String quick = file("quick.yaml", TINY);
         String slow = file("slow.yaml", TINY);
@@ -488,6 +489,7 @@ class SwarmMishapsTest {
     }
 
     @Test
+    @Tag("slow")
     void an_interrupted_swarm_is_not_green_and_a_damaged_journal_costs_one_run()
             throws IOException {
         String file = file("tiny.yaml", TINY);
@@ -512,6 +514,7 @@ class SwarmMishapsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_gate_that_is_interrupted_behind_its_last_run_goes_on() throws IOException {
         String file = file("tiny.yaml", TINY);
         Session session = new Session();

@@ -476,6 +476,7 @@ class SwarmTest {
     }
 
     @Test
+    @Tag("slow")
     void a_gate_is_not_green_before_enough_was_tried() throws Exception {
         outlastingItsOutage(
                 "lease_acquired, drained, \"event(node.moved)\", \"event(session.opened)\"");

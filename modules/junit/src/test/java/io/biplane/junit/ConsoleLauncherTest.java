@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.biplane.kernel.sim.Simulation;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class ConsoleLauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1.10.5", "1.14.5", "6.1.3"})
+    @Tag("slow")
     void each_console_shows_seeds_and_messages(String version) throws Exception {
         Path console = CONSOLES.resolve("junit-platform-console-standalone-" + version + ".jar");
         assertThat(console).exists();

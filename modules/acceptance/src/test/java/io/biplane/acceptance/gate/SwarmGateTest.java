@@ -8,6 +8,7 @@ import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.Interruption;
 import io.biplane.search.process.Timings;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class SwarmGateTest {
     private Path folder;
 
     @Test
+    @Tag("slow")
     void the_scenarios_that_look_for_bugs_find_none() {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
 

@@ -229,6 +229,7 @@ class BlameTest {
     }
 
     @Test
+    @Tag("slow")
     void one_job_tells_of_a_future_before_the_next_begins() throws Exception {
         Path file = Files.writeString(
                 folder.resolve("always.yaml"), STILL.replaceAll("\\{ one_of.*", "3s"));

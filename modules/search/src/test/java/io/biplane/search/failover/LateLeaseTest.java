@@ -8,6 +8,7 @@ import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class LateLeaseTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"it is answered, 30s, 12", "it gives up, 11s, 11"})
+    @Tag("slow")
     void when_aClientWaitsBeyondTheLastLease_then_thatIsTheLongestAnswer(
             String how, String timeout, long seconds) throws Exception {
         DepartureRun run = watch("""

@@ -205,6 +205,7 @@ class ShrinkerTest {
     }
 
     @Test
+    @Tag("slow")
     void when_aFaultOnlyBringsAStateAbout_then_itGoesAndWhatWaitedHasATime() throws Exception {
         String triggered = """
                 scenario: a trigger
