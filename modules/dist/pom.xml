@@ -14,8 +14,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- What is tested once more, of the archive with a Java of its own. -->
-    <with-java.tests>**/ArchiveTest.java</with-java.tests>
+    <!-- -Pthorough tests the archive with a Java of its own too. -->
+    <with-java.skip>true</with-java.skip>
     <!-- JBang, and a repository for it to read, serve a slow test alone. -->
     <jbang.skip>true</jbang.skip>
     <jbang.version>0.132.1</jbang.version>
@@ -105,7 +105,7 @@
     <profile>
       <id>thorough</id>
       <properties>
-        <with-java.tests>**/*ArchiveTest.java</with-java.tests>
+        <with-java.skip>${skipTests}</with-java.skip>
         <jbang.skip>false</jbang.skip>
       </properties>
     </profile>
@@ -158,7 +158,8 @@
               <execution>
                 <id>with-java</id><phase>integration-test</phase><goals><goal>test</goal></goals>
                 <configuration>
-                  <includes><include>${with-java.tests}</include></includes>
+                  <skipTests>${with-java.skip}</skipTests>
+                  <includes><include>**/*ArchiveTest.java</include></includes>
                   <systemPropertyVariables><biplane.archive>${project.build.directory}/biplane-${project.version}-with-java.tar.gz</biplane.archive></systemPropertyVariables>
                 </configuration>
               </execution>

@@ -11,6 +11,7 @@ import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.testkit.Golden;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -83,6 +84,7 @@ class ActingSettingsTest {
     }
 
     @Test
+    @Tag("slow")
     void the_effect_of_each_is_seen_in_a_test() throws IOException {
         TreeMap<String, String> seen = seen();
         assertThat(seen.keySet()).isEqualTo(declared().keySet());

@@ -35,6 +35,7 @@ class SwarmFiguresTest {
     }
 
     @Test
+    @Tag("slow")
     void an_outage_by_a_restart_is_none_before_the_first_fault() throws Exception {
         assertThat(summary("{ at: 1s, restart: n1 }")).contains("during restart");
     }

@@ -464,6 +464,7 @@ class ActionTest {
 
     /** With the command itself, as it is delivered. */
     @Test
+    @Tag("slow")
     void when_aPromiseIsBroken_then_theWorkflowIsToldWhereAndHowToSeeItAgain() throws Exception {
         Unpacked archive = Unpacked.into(
                 Files.createDirectory(folder.resolve("unpacked")),

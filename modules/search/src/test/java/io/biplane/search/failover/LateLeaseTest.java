@@ -49,6 +49,7 @@ class LateLeaseTest {
     }
 
     @Test
+    @Tag("slow")
     void when_noQuorumIsLeftToTakeThem_then_theTableSaysSo() throws Exception {
         DepartureRun run = watched("{ at: 1s, id: one, kill: n1 }, { at: 1s, id: two, kill: n2 }");
         DepartureTable table = new DepartureTable();
