@@ -31,6 +31,7 @@
     <module>modules/node</module>
     <module>modules/scenario</module>
     <module>modules/testbed</module>
+    <module>modules/integration</module>
     <module>modules/jdbc</module>
     <module>modules/explain</module>
     <module>modules/runner</module>

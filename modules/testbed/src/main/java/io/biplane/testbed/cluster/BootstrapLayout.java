@@ -40,12 +40,12 @@ import java.util.TreeMap;
  * with. Stands for what {@code cockroach init --virtualized} leaves behind, with the loads' tables
  * split in advance as {@code workload init --splits} does.
  */
-final class BootstrapLayout {
+public final class BootstrapLayout {
     /**
      * Ids of application virtual clusters begin here. Source: docs/reference/virtual-clusters.md
      * §1.
      */
-    static final long FIRST_APPLICATION_TENANT = 3;
+    public static final long FIRST_APPLICATION_TENANT = 3;
     /** Replicas of meta, liveness and system ranges. Source: docs/reference/operations.md §7. */
     private static final int SYSTEM_REPLICATION = 5;
 
@@ -56,7 +56,7 @@ final class BootstrapLayout {
 
     private BootstrapLayout() {}
 
-    static BootstrapPlan plan(ClusterConfig config) {
+    public static BootstrapPlan plan(ClusterConfig config) {
         BootstrapPlan.Builder builder = BootstrapPlan.over(candidates(config));
         builder.range(Keyspace.META.start(), SYSTEM_REPLICATION);
         builder.range(Keyspace.LIVENESS.start(), SYSTEM_REPLICATION);

@@ -1,0 +1,181 @@
+package io.biplane.integration.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.integration.fixture.TestClient;
+import io.biplane.integration.fixture.TestCluster;
+import io.biplane.sql.error.SqlError;
+import io.biplane.testbed.result.Outcome;
+import io.biplane.testbed.schema.IndexCheck;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Schema changes as jobs: failed, paused, canceled, queued, adopted and backed up. */
+class SchemaChangeJobsTest {
+    private static final String CHANGES = " FROM [SHOW JOBS] WHERE job_type = 'SCHEMA CHANGE'";
+    private static final String ADD = "ALTER TABLE t ADD c INT8 NOT NULL DEFAULT 7, ADD UNIQUE (v)";
+
+    private final TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4));
+    private final TestClient first = test.client("c1");
+    private final TestClient second = test.client("c2");
+
+    @BeforeEach
+    void fill() {
+        first.connect("n1", "main");
+        second.connect("n2", "main");
+        run("CREATE TABLE t (k INT8 PRIMARY KEY, v INT8)");
+        run("INSERT INTO t SELECT i, i FROM generate_series(1, 2500) AS g (i)");
+    }
+
+    @AfterEach
+    void checkIndexes() {
+        try (test) {
+            test.runFor(0.5);
+            assertThat(IndexCheck.of(test.cluster, OptionalLong.empty()).outcome())
+                    .isEqualTo(Outcome.HELD);
+        }
+    }
+
+    private List<String> run(String sql) {
+        var result = second.execute(sql);
+        assertThat(result.error()).as(sql).isEmpty();
+        return result.rows().stream().map(Object::toString).toList();
+    }
+
+    /** Starts a change on n1, and runs until it has checkpointed a part of its backfill. */
+    private void startUntilCheckpoint(String change) {
+        first.send(change);
+        var tenant = test.cluster.storedTables().tenantOf("main").orElseThrow();
+        while (test.cluster
+                .storedTables()
+                .jobsOf(tenant)
+                .noneMatch(job -> job.progress().state().length > 0)) {
+            assertThat(first.replies).isEmpty();
+            test.runFor(0.002);
+        }
+    }
+
+    private Optional<String> outcome(TestClient client, int reply) {
+        test.runUntil(() -> client.replies.size() > reply, 10);
+        return client.replies.get(reply).result().error().map(SqlError::message);
+    }
+
+    private void pauseInBackfill() {
+        startUntilCheckpoint(ADD);
+        run("PAUSE JOBS (SELECT job_id" + CHANGES + ")");
+        assertThat(outcome(first, 0)).get().asString().contains("was paused");
+        assertThat(run("SELECT * FROM t WHERE k = 1")).containsExactly("[1, 1]");
+    }
+
+    @Test
+    void when_aChangeIsPaused_then_theNextOneWaitsUntilItHasResumed() {
+        pauseInBackfill();
+        first.send("CREATE INDEX ON t (c)");
+        test.runFor(2);
+        assertThat(first.replies).hasSize(1);
+        run("INSERT INTO t VALUES (0, 0), (9000, 9000)");
+        run("UPDATE t SET k = -1 WHERE k = 2500");
+
+        run("RESUME JOBS (SELECT job_id" + CHANGES + ")");
+
+        assertThat(outcome(first, 1)).isEmpty();
+        assertThat(run("SELECT status" + CHANGES)).containsExactly("[succeeded]", "[succeeded]");
+        assertThat(run("SELECT count(*) FROM t WHERE c = 7")).containsExactly("[2502]");
+    }
+
+    @Test
+    void when_aChangeFailsOrIsCanceled_then_theTableIsAsBefore() {
+        List<String> before = run("SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE t");
+        pauseInBackfill();
+        run("CANCEL JOBS (SELECT job_id" + CHANGES + ")");
+
+        SqlError error = second.execute("ALTER TABLE t ADD d INT8 DEFAULT 1 UNIQUE")
+                .error()
+                .orElseThrow();
+
+        assertThat(error.code()).isEqualTo("23505");
+        assertThat(error.message()).contains("Key (d)=(1)");
+        assertThat(run("SELECT status" + CHANGES + " ORDER BY created"))
+                .containsExactly("[canceled]", "[failed]");
+        assertThat(run("SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE t")).isEqualTo(before);
+        assertThat(
+                        run(
+                                "SELECT description FROM [SHOW JOBS] WHERE job_type LIKE '%GC' ORDER BY created"))
+                .containsExactly("[GC for DROP INDEX t@t_v_key]", "[GC for DROP INDEX t@t_d_key]");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_theCoordinatorStaysDead_then_anotherNodeCompletesTheBackfill() {
+        startUntilCheckpoint(ADD);
+        test.cluster.node("n1").kill();
+
+        run("SHOW JOBS WHEN COMPLETE (SELECT job_id" + CHANGES + ")");
+
+        assertThat(test.changes("job.adopted")).hasSize(1);
+        assertThat(run("SELECT sum(c) FROM t WHERE v > 0")).containsExactly("[17500]");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aBackupIsTakenDuringAChange_then_theRestoredTableIsAsBeforeIt() {
+        pauseInBackfill();
+        run("BACKUP TABLE t INTO 's3://backups/t'");
+        run("CREATE DATABASE copy");
+
+        run("RESTORE TABLE t FROM LATEST IN 's3://backups/t' WITH into_db = 'copy'");
+        test.runFor(3);
+
+        assertThat(run("INSERT INTO copy.t VALUES (0, 1) RETURNING *")).containsExactly("[0, 1]");
+        run("ALTER TABLE copy.t ADD c INT8 DEFAULT 1");
+        assertThat(run("SELECT sum(c) FROM copy.t")).containsExactly("[2501]");
+    }
+
+    @Test
+    @Tag("slow")
+    void when_aTruncatedTableIsRestored_then_onlyItsNewRowsCount() {
+        run("TRUNCATE t");
+        run("INSERT INTO t VALUES (1, 1), (2, 2)");
+        run("CREATE DATABASE copy");
+
+        assertThat(run("BACKUP TABLE t INTO 's3://backups/t'").get(0))
+                .contains("succeeded, 1.0, 2, ");
+        assertThat(run("RESTORE TABLE t FROM LATEST IN 's3://backups/t' WITH into_db = 'copy'")
+                        .get(0))
+                .contains("succeeded, 1.0, 2, 0, ");
+        assertThat(run("SELECT k FROM copy.t")).containsExactly("[1]", "[2]");
+    }
+
+    @Test
+    void when_aDefaultDependsOnTheSession_then_existingRowsGetTheValueOfTheStatement() {
+        run("SET TIME ZONE 'Asia/Tokyo'");
+        run(
+                "ALTER TABLE t ADD at TIMESTAMP NOT NULL DEFAULT now(), ADD who TEXT DEFAULT current_user");
+
+        assertThat(run("SELECT DISTINCT who, now()::TIMESTAMP - at < INTERVAL '1 minute' FROM t"))
+                .containsExactly("[root, true]");
+        assertThat(run("INSERT INTO t (k) VALUES (0) RETURNING at = now()::TIMESTAMP"))
+                .containsExactly("[true]");
+    }
+
+    @Test
+    void when_aTableIsTruncated_then_otherNodesSeeItEmptyAndZonesStay() {
+        run("CREATE INDEX by_v ON t (v)");
+        run("ALTER INDEX t@by_v CONFIGURE ZONE USING gc.ttlseconds = 77");
+        assertThat(first.execute("SELECT k FROM t WHERE v = 1").rows()).hasSize(1);
+
+        run("TRUNCATE t");
+
+        assertThat(first.execute("INSERT INTO t VALUES (2, 1)").error()).isEmpty();
+        assertThat(run("SELECT k FROM t WHERE v = 1")).containsExactly("[2]");
+        assertThat(run("SHOW ZONE CONFIGURATION FOR INDEX t@by_v").toString())
+                .contains("gc.ttlseconds = 77");
+    }
+}

@@ -1,0 +1,92 @@
+package io.biplane.integration.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.integration.fixture.Contenders;
+import io.biplane.sql.session.StatementResult;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/** What SQL clients see at the limits of row locks. */
+class RowLocksTest {
+    private final Contenders cluster = new Contenders();
+    private Contenders.Session a;
+    private Contenders.Session b;
+
+    @BeforeEach
+    void connect() {
+        cluster.reset();
+        a = cluster.connect("root");
+        b = cluster.connect("root");
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private void moveLeaseOfRowOne() {
+        StatementResult ranges = cluster.test.sql("main", "SHOW RANGES FROM TABLE t WITH DETAILS");
+        List<String> columns =
+                ranges.columns().stream().map(column -> column.name()).toList();
+        long id = ranges.rows().get(0).longValue(columns.indexOf("range_id"));
+        long holder = ranges.rows().get(0).longValue(columns.indexOf("lease_holder"));
+        cluster.test.rows("system", "ALTER RANGE " + id + " RELOCATE LEASE TO " + (holder % 3 + 1));
+    }
+
+    @Test
+    void when_aLockIsLostWithTheLease_then_theCommitFails() {
+        for (String level : List.of("SERIALIZABLE", "READ COMMITTED")) {
+            for (String last : List.of("UPDATE t SET v = 0 WHERE k = 1", "SELECT 1")) {
+                a.run("BEGIN ISOLATION LEVEL " + level, "SELECT v FROM t WHERE k = 1 FOR UPDATE");
+                moveLeaseOfRowOne();
+                b.run("UPDATE t SET v = v + 1 WHERE k = 1");
+
+                String outcome = a.result(last) + a.result("COMMIT");
+
+                assertThat(outcome).as(level + ": " + last).contains("40001");
+            }
+        }
+        assertThat(b.run("SELECT v FROM t WHERE k = 1")).isEqualTo("[[14]]");
+    }
+
+    @Test
+    void when_aHolderReadsTheIntentOfItsWaiter_then_theDeadlockIsFound() {
+        a.run("BEGIN", "SELECT v FROM t WHERE k = 1 FOR UPDATE");
+        Supplier<String> blind = b.start("UPSERT INTO t VALUES (1, 0), (2, 0)");
+
+        assertThat(a.result("SELECT v FROM t WHERE k = 2")).isEqualTo("[[20]]");
+
+        assertThat(cluster.test.changes("txn.deadlocked")).hasSize(1);
+        a.run("COMMIT");
+        assertThat(cluster.await(blind)).isEqualTo("INSERT 0 2");
+    }
+
+    @Test
+    void when_aBlindWriteIsCancelledWhileItWaits_then_itLeavesTheQueueWithinASecond() {
+        a.run("BEGIN", "SELECT v FROM t WHERE k = 1 FOR UPDATE");
+        b.run("SET statement_timeout = '300ms'");
+
+        assertThat(b.result("UPSERT INTO t VALUES (1, 0)")).startsWith("40003");
+
+        cluster.test.runFor(1);
+        a.run("COMMIT");
+        cluster.test.runFor(2);
+        assertThat(a.run("SELECT v FROM t WHERE k = 1")).isEqualTo("[[10]]");
+    }
+
+    @Test
+    void when_aTransactionExceedsItsLockBudget_then_itFailsAndHoldsNothing() {
+        a.run("INSERT INTO t SELECT g, 0 FROM generate_series(3, 2000) AS g");
+        a.run("SET CLUSTER SETTING kv.transaction.max_intents_bytes = 4096");
+
+        assertThat(a.result("SELECT k FROM t FOR UPDATE")).startsWith("53400");
+
+        assertThat(b.run("SELECT v FROM t WHERE k = 3 FOR UPDATE NOWAIT")).isEqualTo("[[0]]");
+    }
+}
