@@ -25,6 +25,9 @@ import java.util.TreeMap;
  * of a machine that charges, what it sent before the charge has left already; from then on outputs
  * are always held until the task's end is known.
  *
+ * <p>A long task is preempted: after each {@link Cores#TIME_SLICE_NANOS} of its work, whoever waits
+ * for a core goes first.
+ *
  * <p>A process may install a {@link Cores.Gate}. While the machine is overloaded, the tasks of
  * gated actors wait there, and get a core when no other task wants it.
  *
@@ -55,10 +58,10 @@ public final class Cpu {
     /** Boxes to be used again, as every task needs one. */
     private final ArrayDeque<Outbox> emptyBoxes = new ArrayDeque<>();
 
-    /** Tasks that occupy a core: about as many as cores, so they are searched one by one. */
+    /** Tasks that have begun: about as many as cores, so they are searched one by one. */
     private final ArrayList<Completion> inProgress = new ArrayList<>();
 
-    private final ArrayDeque<Waiting> backlog = new ArrayDeque<>();
+    private final ArrayDeque<Queued> backlog = new ArrayDeque<>();
     private final List<SimEvent> heldTimers = new ArrayList<>();
     private final List<Completion> heldCompletions = new ArrayList<>();
 
@@ -124,7 +127,11 @@ public final class Cpu {
      */
     private record Capacity(int cores, double slowFactor) {}
 
-    private record Waiting(LoopProcess process, Runnable task, long sinceNanos, long cause) {}
+    /** What waits for a core: a task that has not begun, or one that was preempted. */
+    private sealed interface Queued permits Waiting, Completion {}
+
+    private record Waiting(LoopProcess process, Runnable task, long sinceNanos, long cause)
+            implements Queued {}
 
     /** What the kernel itself charges on this machine. */
     public CostModel costs() {
@@ -402,7 +409,8 @@ public final class Cpu {
             loop.outbox(null);
         }
         if (!wasHeld) {
-            overtakingNanos = isGateWaiting() ? overtakingNanos + chargedNanos : 0;
+            long firstNanos = Math.min(chargedNanos, Cores.TIME_SLICE_NANOS);
+            overtakingNanos = isGateWaiting() ? overtakingNanos + firstNanos : 0;
         }
         settle(process, task, outbox);
     }
@@ -423,11 +431,16 @@ public final class Cpu {
         }
         modelled = true;
         plain = false;
-        busyCores++;
-        saturation.update(busyCores >= workingCores(), loop.nowNanos());
+        occupy(1);
         Completion completion = new Completion(process, task, outbox);
         inProgress.add(completion);
-        completion.workOn(workNanos);
+        completion.beginTimeSlice(workNanos);
+    }
+
+    /** Takes a core, or with -1 frees one. */
+    private void occupy(int count) {
+        busyCores += count;
+        saturation.update(busyCores >= workingCores(), loop.nowNanos());
     }
 
     /** Lets a task's output go; its box is used again unless that failed half-way. */
@@ -440,7 +453,7 @@ public final class Cpu {
         }
     }
 
-    private final class Completion extends SimEvent {
+    private final class Completion extends SimEvent implements Queued {
         private final LoopProcess process;
         /** What was run; null when it was a boot. */
         private final Runnable task;
@@ -454,6 +467,8 @@ public final class Cpu {
         private long remainingNanos;
         /** Nominal work that is left when the slice under way is over. */
         private long workLeftNanos;
+        /** Nominal work that is left when its time slice is over. */
+        private long laterNanos;
 
         Completion(LoopProcess process, Runnable task, Outbox outbox) {
             this.process = process;
@@ -461,7 +476,12 @@ public final class Cpu {
             this.outbox = outbox;
         }
 
-        void workOn(long workNanos) {
+        void beginTimeSlice(long workNanos) {
+            laterNanos = Math.max(0, workNanos - Cores.TIME_SLICE_NANOS);
+            workOn(workNanos - laterNanos);
+        }
+
+        private void workOn(long workNanos) {
             long nanos = sliceNanos(workNanos);
             workLeftNanos =
                     nanos == scaled(workNanos) ? 0 : workNanos - (long) (nanos / slowFactor());
@@ -483,8 +503,13 @@ public final class Cpu {
                 workOn(workLeftNanos);
                 return;
             }
-            busyCores--;
-            saturation.update(busyCores >= workingCores(), loop.nowNanos());
+            occupy(-1);
+            if (laterNanos > 0) {
+                overtakingNanos = isGateWaiting() ? overtakingNanos + Cores.TIME_SLICE_NANOS : 0;
+                backlog.add(this);
+                work();
+                return;
+            }
             inProgress.remove(this);
             if (outbox != null) {
                 release(process, outbox);
@@ -511,8 +536,12 @@ public final class Cpu {
             if (backlog.isEmpty()) {
                 break;
             }
-            Waiting next = backlog.poll();
-            if (next.process().isAlive()
+            Queued first = backlog.poll();
+            if (first instanceof Completion preempted) {
+                occupy(1);
+                preempted.beginTimeSlice(preempted.laterNanos);
+            } else if (first instanceof Waiting next
+                    && next.process().isAlive()
                     && !isTakenByGate(
                             next.process(), next.task(), next.sinceNanos(), next.cause())) {
                 loop.causes().now(next.cause());

@@ -1,5 +1,6 @@
 package io.biplane.kernel.cpu;
 
+import io.biplane.base.invariant.Invariant;
 import io.biplane.kernel.fault.ActiveFault;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.fault.HostFaults;
@@ -29,6 +30,9 @@ public final class MachineClock {
     /** Drift without any fault. */
     private long ownDriftPpb;
 
+    /** The latest reading, or what the clock was set to since. */
+    private long shownNanos = Long.MIN_VALUE;
+
     private Wrong wrong = new Wrong(0, 0, 0);
 
     /**
@@ -53,13 +57,13 @@ public final class MachineClock {
         faults.onChange(this::faultsChanged);
     }
 
-    /** What the clock shows, nanoseconds since 1970. */
+    /** What the clock shows, nanoseconds since 1970. Only a jump or a fault sets it back. */
     public long wallNanos() {
         long elapsed = loop.nowNanos() - anchorAtNanos;
-        if (driftPpb == 0) {
-            return anchorWallNanos + elapsed;
-        }
-        return anchorWallNanos + elapsed + gained(elapsed, driftPpb);
+        long nanos = anchorWallNanos + elapsed + (driftPpb == 0 ? 0 : gained(elapsed, driftPpb));
+        Invariant.check(nanos >= shownNanos, "a clock ran backwards without a fault");
+        shownNanos = nanos;
+        return nanos;
     }
 
     private static long gained(long elapsedNanos, long ppb) {
@@ -81,6 +85,7 @@ public final class MachineClock {
         wrong = new Wrong(wrong.offsetNanos(), wrong.ppb(), wrong.gainedNanos() + gainedNanos);
         anchorWallNanos = wallNanos() + nanos;
         anchorAtNanos = loop.nowNanos();
+        shownNanos = anchorWallNanos;
     }
 
     /** Same as {@link #jump}: the clock is off by {@code nanos} more from now on. */

@@ -10,6 +10,13 @@ import java.util.Optional;
  */
 @NullMarked
 public interface Cores {
+    /**
+     * Nominal work after which a task lets others have its core. Its own actor still waits for it,
+     * so an actor that must stay responsive charges no more for one message. Source: the time slice
+     * of Go's scheduler.
+     */
+    long TIME_SLICE_NANOS = 10_000_000L;
+
     /** How an actor's tasks reach a core of an overloaded machine. */
     enum Lane {
         /** First in, first out, ahead of the gate's work. */

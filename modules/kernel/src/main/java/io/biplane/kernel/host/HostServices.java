@@ -20,7 +20,10 @@ public interface HostServices {
     /** Name of the host, unique in the simulation, such as {@code n1}. */
     String hostName();
 
-    /** Monotonic time in nanoseconds since the simulation began. Never falls, is not skewed. */
+    /**
+     * Monotonic time in nanoseconds since the simulation began. Never falls, is not skewed. Like
+     * the wall clock, it stands still during a task: work that is charged passes afterwards.
+     */
     long monotonicNanos();
 
     /** What this machine's wall clock shows, in nanoseconds; subject to offset, drift and jumps. */

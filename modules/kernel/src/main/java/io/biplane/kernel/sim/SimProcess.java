@@ -201,12 +201,12 @@ final class SimProcess extends Peer implements HostServices {
 
     @Override
     public long monotonicNanos() {
-        return taskNowNanos();
+        return loop.nowNanos();
     }
 
     @Override
     public long wallNanos() {
-        return host.clock().wallNanos() + (taskNowNanos() - loop.nowNanos());
+        return host.clock().wallNanos();
     }
 
     @Override

@@ -271,7 +271,7 @@ class CpuTest {
     }
 
     @Test
-    void when_timeIsReadAfterACharge_then_itIncludesTheWork() {
+    void when_timeIsReadAfterACharge_then_itIsThatOfTheTasksStart() {
         List<Long> seen = new ArrayList<>();
         Host host = simulation.addHost("n1", HostSpec.defaults());
         host.boot(services -> Actors.onText(text -> {
@@ -280,7 +280,7 @@ class CpuTest {
         }));
         simulation.at(10 * MS, () -> Actors.tell(host, "go"));
         simulation.runUntil(100 * MS);
-        assertThat(seen).containsExactly(13L);
+        assertThat(seen).containsExactly(10L);
     }
 
     @Test
