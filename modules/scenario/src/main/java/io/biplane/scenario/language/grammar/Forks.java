@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.grammar;
 
+import io.biplane.scenario.language.schema.Drawable;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
@@ -183,8 +184,8 @@ public final class Forks {
 
     /** The times of which the earliest is the earliest that can be drawn. */
     private static List<Tree> earliest(Tree time) {
-        if (time.at("one_of").orElse(time) instanceof Tree.Sequence choices) {
-            return choices.items().stream()
+        if (!Drawable.choices(time).isEmpty()) {
+            return Drawable.choices(time).stream()
                     .flatMap(choice -> earliest(choice).stream())
                     .toList();
         }

@@ -5,21 +5,42 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.source.Problem;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A scalar that may also be drawn from the seed: {@code one_of: [a, b]}, or {@code from..to} where
- * the type has an order.
+ * A scalar that may also be drawn from the seed: {@code one_of: [a, b]}, {@code { usually: a,
+ * rarely: b }}, or {@code from..to} where the type has an order.
  *
  * <p>{@link #draw} replaces a random value by a plain one and checks every alternative, chosen or
  * not; {@link #read} sees plain values only.
  */
 public record Drawable<T>(ScalarType<T> type) implements Shape<T> {
     private static final String ONE_OF = "one_of";
+    private static final String USUALLY = "usually";
+    private static final String RARELY = "rarely";
     private static final String RANGE = "..";
+
+    /** One seed in this many takes the rare values. Our choice. */
+    private static final int SEEDS_PER_RARE = 10;
+
+    /** The values between which a seed chooses; empty if the tree is no choice. */
+    public static List<Tree> choices(Tree tree) {
+        return tree.at(ONE_OF).orElse(tree) instanceof Tree.Sequence list
+                ? list.items()
+                : Stream.of(USUALLY, RARELY)
+                        .flatMap(key -> tree.at(key).stream())
+                        .toList();
+    }
+
+    /** Whether the tree is meant as a choice, even if it is malformed. */
+    static boolean isChoice(Tree tree) {
+        return Stream.of(ONE_OF, USUALLY, RARELY).anyMatch(tree.keys()::contains);
+    }
 
     @Override
     public Optional<T> read(Tree tree, ReadContext context) {
@@ -30,6 +51,9 @@ public record Drawable<T>(ScalarType<T> type) implements Shape<T> {
     public Tree draw(Tree tree, String path, ReadContext context) {
         if (tree instanceof Tree.Mapping mapping && mapping.get(ONE_OF).isPresent()) {
             return drawChoice(mapping, path, context);
+        }
+        if (isChoice(tree)) {
+            return drawRare(tree, context);
         }
         boolean isRange = tree instanceof Tree.Scalar scalar
                 && type.drawer().isPresent()
@@ -55,6 +79,26 @@ public record Drawable<T>(ScalarType<T> type) implements Shape<T> {
         return context.failures() > failuresBefore
                 ? broken
                 : context.choose(path, sequence.items());
+    }
+
+    /** All rare values share one random stream, so a seed takes all of them or none. */
+    private Tree drawRare(Tree tree, ReadContext context) {
+        int failuresBefore = context.failures();
+        List<Tree> values = choices(tree);
+        if (tree.keys().size() != 2 || values.size() != 2) {
+            context.report(
+                    tree.position(),
+                    Problem.Kind.SHAPE,
+                    "'usually' and 'rarely' go together: { usually: a, rarely: b }");
+        }
+        values.forEach(value -> type.read(value, context));
+        if (context.failures() > failuresBefore) {
+            return new Tree.Broken(tree.position());
+        }
+        List<Tree> weighted =
+                new ArrayList<>(Collections.nCopies(SEEDS_PER_RARE - 1, values.getFirst()));
+        weighted.add(values.getLast());
+        return context.choose(RARELY, weighted);
     }
 
     private Tree drawRange(Tree.Scalar scalar, String path, ReadContext context) {
@@ -102,6 +146,7 @@ public record Drawable<T>(ScalarType<T> type) implements Shape<T> {
             forms.add(range);
         }
         forms.add(choiceSchema(definitions));
+        forms.add(rareSchema(definitions));
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("anyOf", forms);
         return schema;
@@ -114,10 +159,21 @@ public record Drawable<T>(ScalarType<T> type) implements Shape<T> {
         list.put("items", type.schema(definitions));
         Map<String, Object> properties = new LinkedHashMap<>();
         properties.put(ONE_OF, list);
+        return objectSchema(properties);
+    }
+
+    private Map<String, Object> rareSchema(Map<String, Object> definitions) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        properties.put(USUALLY, type.schema(definitions));
+        properties.put(RARELY, type.schema(definitions));
+        return objectSchema(properties);
+    }
+
+    private static Map<String, Object> objectSchema(Map<String, Object> properties) {
         Map<String, Object> choice = new LinkedHashMap<>();
         choice.put("type", "object");
         choice.put("properties", properties);
-        choice.put("required", List.of(ONE_OF));
+        choice.put("required", List.copyOf(properties.keySet()));
         choice.put("additionalProperties", false);
         return choice;
     }

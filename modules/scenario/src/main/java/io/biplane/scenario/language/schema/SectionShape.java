@@ -182,7 +182,7 @@ public record SectionShape(
 
     @Override
     public Tree draw(Tree tree, String path, ReadContext context) {
-        if (!(tree instanceof Tree.Mapping mapping) || mapping.get("one_of").isPresent()) {
+        if (!(tree instanceof Tree.Mapping mapping) || Drawable.isChoice(mapping)) {
             return shorthand.isPresent() ? shorthand.get().shape().draw(tree, path, context) : tree;
         }
         List<Tree.Entry> entries = new ArrayList<>();
