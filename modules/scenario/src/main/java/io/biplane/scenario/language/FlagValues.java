@@ -20,10 +20,18 @@ final class FlagValues {
     /** The tree with all values set; what cannot be set is reported. */
     static Tree set(Tree tree, Overrides overrides, ReadContext context) {
         Tree changed = tree;
+        Optional<Tree.Scalar> selection = Optional.empty();
+        List<Tree.Scalar> paths = new ArrayList<>();
         for (Overrides.Setting setting : overrides.settings()) {
             SourcePosition position = new SourcePosition(setting.place(), 1, 1, setting.flag());
             Tree value = value(setting.value(), position, context);
             KeyPath path = KeyPath.parse(setting.path());
+            if (value instanceof Tree.Scalar name
+                    && path.keys().equals(List.of(ScenarioKeys.VARIANTS.name()))) {
+                selection = Optional.of(name);
+                continue;
+            }
+            paths.add(new Tree.Scalar(setting.path(), true, position));
             Optional<Tree> next = path.set(changed, value);
             if (next.isEmpty()) {
                 context.report(position, Problem.Kind.MEANING, path.missing(changed));
@@ -32,7 +40,11 @@ final class FlagValues {
             checkCompared(changed, path, value, position, context);
             changed = narrowed(next.get(), path, value);
         }
-        return changed;
+        Tree selected = selection.isPresent()
+                ? NamedVariants.select(changed, selection.get(), context)
+                : changed;
+        paths.forEach(path -> NamedVariants.checkUnset(selected, path, context));
+        return selected;
     }
 
     /**

@@ -135,9 +135,10 @@ public final class ScenarioFile {
                 new ScenarioFile(file, text, tree, seed, variants, Optional.empty());
         Set<Problem> problems = new LinkedHashSet<>(syntax);
         problems.addAll(context.problems());
+        scenarioFile.notes.addAll(context.notes());
         // The file's own value of a compared key is in no variant. It is read all the same, but
         // the rest need not fit it.
-        Tree own = Overlay.without(tree, ScenarioKeys.COMPARE.name());
+        Tree own = Variants.without(tree);
         ReadContext ofOwn = scenarioFile.read(new Variants.Of(Variant.ONLY, own));
         ofOwn.problems().stream()
                 .filter(problem -> problem.kind() != Problem.Kind.MEANING

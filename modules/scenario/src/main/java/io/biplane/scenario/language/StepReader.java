@@ -37,6 +37,7 @@ public final class StepReader {
             "timeline",
             "expect",
             "compare",
+            "variants",
             "faults",
             "omit",
             "from",

@@ -353,7 +353,7 @@ final class SwarmDraw {
     /** The offsets that are drawn fit the default limit, and need not fit another. */
     private boolean limitsOffsets() {
         KeyPath limit = KeyPath.parse("clocks.max_offset");
-        return stands(file, limit.keys()) || compared.stream().anyMatch(limit::meets);
+        return stands(file, limit.keys()) || compared.stream().anyMatch(limit::overlaps);
     }
 
     private static boolean stands(Tree tree, List<String> keys) {
@@ -380,7 +380,10 @@ final class SwarmDraw {
     /** What the file compares keeps the compared values. */
     private void set(String path, Tree value) {
         KeyPath place = KeyPath.parse(path);
-        if (compared.stream().noneMatch(place::meets)) {
+        // A variant with a timeline of its own may lack the steps that are omitted.
+        boolean namesSteps = path.equals(ScenarioKeys.OMIT.name())
+                && compared.contains(KeyPath.parse(ScenarioKeys.TIMELINE.name()));
+        if (!namesSteps && compared.stream().noneMatch(place::overlaps)) {
             changes.add(new Change(place, value));
         }
     }

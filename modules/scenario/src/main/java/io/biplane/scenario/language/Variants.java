@@ -21,13 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The variants that a {@code compare} block spans. */
+/** The variants that {@code variants} and {@code compare} span. */
 final class Variants {
     /** Of a name made from a label. File systems take 255 bytes, and endings come behind it. */
     private static final int FILE_NAME_LENGTH_MAX = 120;
 
-    private static final List<KeyPath> SEEDS =
-            List.of(KeyPath.parse("seed"), KeyPath.parse("from.seed"));
+    static final List<KeyPath> SEEDS = List.of(KeyPath.parse("seed"), KeyPath.parse("from.seed"));
 
     private Variants() {}
 
@@ -50,16 +49,16 @@ final class Variants {
         String key = ScenarioKeys.COMPARE.name();
         Optional<Tree> compare =
                 tree instanceof Tree.Mapping mapping ? mapping.get(key) : Optional.empty();
-        Tree rest = Overlay.without(tree, key);
-        List<Of> variants = List.of(new Of(Variant.ONLY, rest));
+        Tree rest = without(tree);
+        List<Of> variants = NamedVariants.of(tree, rest, context);
         if (compare.isEmpty()
                 || ScenarioKeys.COMPARE.shape().read(compare.get(), context).isEmpty()) {
-            return variants;
+            return checked(variants, tree, context);
         }
         List<Compared> all = compared((Tree.Mapping) compare.get(), rest, context);
         double count = all.stream()
                 .mapToDouble(compared -> Math.max(1, compared.values().size()))
-                .reduce(1, (one, other) -> one * other);
+                .reduce(variants.size(), (one, other) -> one * other);
         if (count > ScenarioKeys.VARIANTS_MAX) {
             context.report(
                     compare.get().position(),
@@ -71,9 +70,27 @@ final class Variants {
         for (Compared compared : all) {
             variants = multiply(variants, compared);
         }
-        if (variants.stream().map(variant -> shared(variant.tree())).distinct().count() > 1) {
+        return checked(variants, tree, context);
+    }
+
+    /** The file without the keys that make variants of it. */
+    static Tree without(Tree file) {
+        return Overlay.without(
+                Overlay.without(file, ScenarioKeys.COMPARE.name()), ScenarioKeys.VARIANTS.name());
+    }
+
+    private static List<Of> checked(List<Of> variants, Tree file, ReadContext context) {
+        if (variants.size() > 1
+                && variants.stream()
+                                .map(variant -> shared(variant.tree()))
+                                .distinct()
+                                .count()
+                        > 1) {
             context.report(
-                    compare.get().position(),
+                    file.at(ScenarioKeys.COMPARE.name())
+                            .or(() -> file.at(ScenarioKeys.VARIANTS.name()))
+                            .orElseThrow()
+                            .position(),
                     Problem.Kind.MEANING,
                     "the compared value moves the mark of 'from', or moves a step across it, but"
                             + " variants share their random choices",

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One combination of the values of a scenario's {@code compare} block.
+ * One combination of the values of a scenario's {@code variants} and {@code compare} blocks.
  *
  * @param choices path and value of each compared key, in file order; empty when nothing is compared
  * @param fileName what its files and its folder are called: the label with letters, digits and
@@ -28,9 +28,19 @@ public record Variant(List<Choice> choices, String fileName) {
      * @param value as written
      */
     public record Choice(String path, String name, String value) {
-        /** Name and value: {@code virtualized=true}. */
+        /** The choice of one of a file's {@code variants}. */
+        public static Choice named(String variant) {
+            return new Choice("variants", "", variant);
+        }
+
+        /** Whether it is one of a file's {@code variants}; its value is then that name. */
+        public boolean isNamed() {
+            return name.isEmpty();
+        }
+
+        /** Name and value, as in {@code virtualized=true}; or the name of a named variant. */
         public String label() {
-            return name + "=" + value;
+            return isNamed() ? value : name + "=" + value;
         }
     }
 

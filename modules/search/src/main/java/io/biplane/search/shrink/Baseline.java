@@ -15,6 +15,7 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.NamedVariants;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.Forks;
@@ -131,13 +132,14 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
     }
 
     /** The file with this variant alone. */
-    private static Tree narrowed(Tree file, Variant variant) {
+    private static Tree narrowed(Tree whole, Variant variant) {
+        Tree file = NamedVariants.inlined(whole, variant);
         if (!(file.at(COMPARE).orElse(file) instanceof Tree.Mapping compare)
-                || variant.choices().isEmpty()) {
+                || compared(variant).isEmpty()) {
             return file;
         }
         List<Tree.Entry> entries = new ArrayList<>();
-        for (Variant.Choice choice : variant.choices()) {
+        for (Variant.Choice choice : compared(variant)) {
             Tree.Entry entry = compare.entry(choice.path()).orElseThrow();
             entries.add(new Tree.Entry(
                     entry.key(),
@@ -147,6 +149,10 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
         }
         return Overlay.set(file, COMPARE, new Tree.Mapping(entries, compare.position()))
                 .orElseThrow();
+    }
+
+    private static List<Variant.Choice> compared(Variant variant) {
+        return variant.choices().stream().filter(choice -> !choice.isNamed()).toList();
     }
 
     private static Tree chosen(Tree values, Variant.Choice choice) {
@@ -178,7 +184,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                                         .isPresent())
                         .toList());
         plain = Overlay.without(plain, ScenarioKeys.DESCRIPTION.name());
-        for (Variant.Choice choice : scenario.variant().choices()) {
+        for (Variant.Choice choice : compared(scenario.variant())) {
             if (!isNamed(choice)) {
                 plain = Overlay.without(with(plain, choice), List.of(COMPARE, choice.path()));
             }

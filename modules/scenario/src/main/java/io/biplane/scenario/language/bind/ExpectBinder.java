@@ -242,7 +242,9 @@ final class ExpectBinder {
             return;
         }
         if (isOfKeyWithOneValue(label)) {
-            passedOver.putIfAbsent(label.substring(0, label.indexOf('=') + 1), position);
+            if (label.contains("=")) {
+                passedOver.putIfAbsent(label.substring(0, label.indexOf('=') + 1), position);
+            }
             known.context().passOver(position, label);
             return;
         }
@@ -255,7 +257,8 @@ final class ExpectBinder {
                 .report(
                         position,
                         Problem.Kind.MEANING,
-                        "'compare' has no variant '" + label + "'" + Suggestion.hint(label, labels),
+                        (label.contains("=") ? "'compare' has" : "there is") + " no variant '"
+                                + label + "'" + Suggestion.hint(label, labels),
                         labels.isEmpty()
                                 ? "the file compares nothing"
                                 : "variants: " + String.join(", ", labels));

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Makes a scenario definite: draws random values from the seed and writes repeated steps out.
@@ -89,8 +90,9 @@ public final class Drawing {
     /** Such a step has other firings in each variant, and cannot be written out for all. */
     private static boolean hasComparedTimes(Tree step, Tree file) {
         String id = StepIds.written(step).orElse("");
-        return KeyPath.comparedIn(file)
-                .contains(new KeyPath(List.of(TIMELINE, id, StepKeys.EVERY.name())));
+        return Stream.of(StepKeys.EVERY, StepKeys.BETWEEN)
+                .map(key -> new KeyPath(List.of(TIMELINE, id, key.name())))
+                .anyMatch(times -> KeyPath.comparedIn(file).stream().anyMatch(times::overlaps));
     }
 
     private Tree drawStep(Tree step, String id, List<Tree> timeline) {

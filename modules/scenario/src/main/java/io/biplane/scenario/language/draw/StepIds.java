@@ -64,7 +64,7 @@ public final class StepIds {
     }
 
     /** The step with that id in front, in place of its own. */
-    static Tree.Mapping withId(Tree.Mapping step, String id) {
+    public static Tree.Mapping withId(Tree.Mapping step, String id) {
         List<Tree.Entry> entries = new ArrayList<>();
         entries.add(new Tree.Entry(
                 new Tree.Scalar(ID, true, step.position()),

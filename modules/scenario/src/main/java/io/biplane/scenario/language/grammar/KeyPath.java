@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A value's place in a scenario file: keys joined by dots, as {@code compare} and flags write it.
@@ -35,9 +36,14 @@ public record KeyPath(List<String> keys) {
         keys = List.copyOf(keys);
     }
 
-    /** Those under {@code compare} in a file. */
+    /** Those under {@code compare} in a file, and those that its named variants set. */
     public static List<KeyPath> comparedIn(Tree file) {
-        return file.at(ScenarioKeys.COMPARE.name()).map(Tree::keys).orElse(List.of()).stream()
+        Tree variants =
+                file.at(ScenarioKeys.VARIANTS.name()).orElse(new Tree.Broken(file.position()));
+        return Stream.concat(
+                        file.at(ScenarioKeys.COMPARE.name()).stream(),
+                        variants.keys().stream().flatMap(name -> variants.at(name).stream()))
+                .flatMap(paths -> paths.keys().stream())
                 .map(KeyPath::parse)
                 .toList();
     }
@@ -149,6 +155,12 @@ public record KeyPath(List<String> keys) {
             }
         }
         return true;
+    }
+
+    /** Whether both can mean the same place, or one a place inside the other's. */
+    public boolean overlaps(KeyPath other) {
+        int depth = Math.min(keys.size(), other.keys.size());
+        return new KeyPath(keys.subList(0, depth)).meets(new KeyPath(other.keys.subList(0, depth)));
     }
 
     /** Whether this means every place of a file that the other does. */

@@ -6,11 +6,13 @@ import static io.biplane.scenario.language.schema.SchemaKey.required;
 
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.random.DrawOverride;
+import io.biplane.scenario.language.schema.AnyShape;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ListShape;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
+import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.LineageText;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.OverrideText;
@@ -166,6 +168,16 @@ public final class ScenarioKeys {
                     + " that contains dots, and name a step by its id; a cluster's keys need no"
                     + " prefix: load.kv.rate, settings.\"kv.rangefeed.enabled\","
                     + " timeline.outage.for, version.");
+    public static final SchemaKey<List<MapShape.Named<String, List<MapShape.Named<String, Tree>>>>>
+            VARIANTS = optional(
+                    "variants",
+                    new MapShape<>(
+                            Names.NAME_TYPE, new MapShape<>(Names.PATH, AnyShape.INSTANCE, 0), 1),
+                    "Named variants, each with the keys that it changes: { small: {}, large: { nodes: 9,"
+                            + " load.kv.rate: 500/s } }. Paths are those of 'compare'. A list or a mapping"
+                            + " replaces the file's as a whole. The scenario runs once per variant and"
+                            + " combination of 'compare', at most 8 times. An expectation that ends in 'with"
+                            + " large' applies to that variant only, and --set variants=large runs it alone.");
     public static final SchemaKey<ExpectShape.Expected> EXPECT = optional(
             "expect",
             ExpectShape.EXPECT,
@@ -204,9 +216,10 @@ public final class ScenarioKeys {
             BUDGET,
             STRICT,
             COMPARE,
+            VARIANTS,
             EXPECT);
 
-    /** Largest number of combinations of {@code compare}. */
+    /** Largest number of combinations of {@code variants} and {@code compare}. */
     public static final int VARIANTS_MAX = 8;
 
     private ScenarioKeys() {}

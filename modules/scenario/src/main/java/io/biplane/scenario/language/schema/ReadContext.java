@@ -131,7 +131,9 @@ public final class ReadContext {
     /** An expectation is for a value of a key of which {@code compare} has one other. */
     public void passOver(SourcePosition expectation, String label) {
         passedOver.add(new Note(
-                expectation, "this is not checked: 'compare' has no variant '" + label + "'"));
+                expectation,
+                "this is not checked: " + (label.contains("=") ? "'compare' has" : "there is")
+                        + " no variant '" + label + "'"));
     }
 
     /** A note of each. */

@@ -25,7 +25,7 @@ public final class Names {
     /**
      * Behind what is about one variant only: the value may hold blanks, so nothing comes after it.
      */
-    static final String WITH = "( with [^ =]+=.+)?";
+    static final String WITH = "( with [^ =]+(?:=.+)?)?";
 
     /**
      * Releases that can be named. Source: docs/reference/operations.md §4 and the release notes it

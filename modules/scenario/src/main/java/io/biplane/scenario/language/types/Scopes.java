@@ -30,7 +30,7 @@ public final class Scopes {
 
     private static final String PATTERN =
             "(" + WINDOW + ")( for " + Names.IN_CLUSTER + Names.NAME + ")?" + Names.WITH + "|for "
-                    + Names.IN_CLUSTER + Names.NAME + Names.WITH + "|with [^ =]+=.+";
+                    + Names.IN_CLUSTER + Names.NAME + Names.WITH + "|with [^ =]+(?:=.+)?";
 
     /** Its parts, each with a blank before it; a word of the language may be a step's id, too. */
     private static final Pattern PARTS =
@@ -39,7 +39,7 @@ public final class Scopes {
                     + ")|(?<side>before|after)(?: (?!for |with )(?<step>" + Names.STEP
                     + "))?))?(?: for (?<cluster>" + Names.IN_CLUSTER
                     + Names.NAME
-                    + "))?(?: with (?<variant>[^ =]+=.+))?");
+                    + "))?(?: with (?<variant>[^ =]+(?:=.+)?))?");
 
     /** A scope. */
     public static final ScalarType<Scope> SCOPE = ScalarType.text(
@@ -88,6 +88,6 @@ public final class Scopes {
                 "always, sometimes, as_written, overall, during <step>, within <duration> of <step>, before "
                         + "[<step>],"
                         + " after [<step>]; each may end in 'for <virtual cluster>' and 'with "
-                        + "<key>=<value>'");
+                        + "<key>=<value>' or 'with <variant>'");
     }
 }
