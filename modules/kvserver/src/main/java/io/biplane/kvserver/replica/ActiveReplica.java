@@ -33,7 +33,6 @@ import io.biplane.storage.engine.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.LongConsumer;
 
 /**
  * A replica that has read its log back: joins the group, the proposals, the lease and the requests.
@@ -46,7 +45,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             RaftDriver.Later group,
             BiConsumer<Long, SyncOutcome> engineSynced,
             Runnable lookAgain,
-            LongConsumer read,
+            Requests.Later requests,
             ActorRef<BatchAnswer> protections) {}
 
     private final ReplicaContext context;
@@ -89,7 +88,14 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
                 group,
                 (trigger, waiter) -> proposer.propose(WriteBatch.EMPTY, trigger, waiter));
         this.requests = new Requests(
-                context, group, leasing, splitter, closer, this, later.read(), later.protections());
+                context,
+                group,
+                leasing,
+                splitter,
+                closer,
+                this,
+                later.requests(),
+                later.protections());
         this.lag = new ReplicationLag(group.core(), context.nowNanos());
         this.leaseMoves = new LeaseMoves(context, group, leasing, lag, this::proposeLease);
         this.changer = new MemberChanger(context, group, lag, new ChangeHost(), later.lookAgain());
@@ -156,8 +162,8 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         }
     }
 
-    void onRead(long ticket) {
-        requests.onRead(ticket);
+    void onResumed(long ticket) {
+        requests.onResumed(ticket);
     }
 
     void onProtections(BatchAnswer answer) {

@@ -172,6 +172,10 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
     @TraceName("replica.read-from-disk")
     private record ReadFromDisk(long ticket) implements Command {}
 
+    /** A long evaluation has let the replica's other messages go first. */
+    @TraceName("replica.evaluate-more")
+    private record EvaluateMore(long ticket) implements Command {}
+
     /** The protected timestamps that garbage collection has asked for. */
     @TraceName("replica.protections-read")
     private record ProtectionsRead(BatchAnswer answer) implements Command {}
@@ -266,7 +270,9 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                         context.messageAdapter(SnapshotTransfers.Ended.class, SnapshotEnded::new)),
                 (index, outcome) -> self.tell(new EngineSynced(index, outcome)),
                 () -> self.tell(LookAgain.INSTANCE),
-                ticket -> self.tell(new ReadFromDisk(ticket)),
+                new Requests.Later(
+                        ticket -> self.tell(new EvaluateMore(ticket)),
+                        ticket -> self.tell(new ReadFromDisk(ticket))),
                 context.messageAdapter(BatchAnswer.class, ProtectionsRead::new));
         List<ActiveReplica> active = new ArrayList<>(1);
         watched(
@@ -340,7 +346,8 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
                 .onMessage(EngineSynced.class, this::onEngineSynced)
                 .onMessage(
                         ProtectionsRead.class, m -> after(() -> replica.onProtections(m.answer())))
-                .onMessage(ReadFromDisk.class, m -> after(() -> replica.onRead(m.ticket())))
+                .onMessage(EvaluateMore.class, m -> after(() -> replica.onResumed(m.ticket())))
+                .onMessage(ReadFromDisk.class, m -> after(() -> replica.onResumed(m.ticket())))
                 .onSignal(ChildFailed.class, Replica::onLogFailed)
                 .build();
     }

@@ -6,6 +6,7 @@ import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kernel.host.Cores;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
@@ -56,8 +57,9 @@ import java.util.function.LongConsumer;
  *       └──► refused (someone else serves)                    └──► answered (reads, failures)
  * </pre>
  *
- * <p>What was evaluated waits for the disk when it read what the block cache does not have. What
- * has met a lock or an intent waits in {@link Waits}, and then starts again.
+ * <p>A long evaluation is charged in time slices, between which the replica takes other messages.
+ * What was evaluated waits for the disk when it read what the block cache does not have. What has
+ * met a lock or an intent waits in {@link Waits}, and then starts again.
  */
 final class Requests {
     /** What requests need of their replica. */
@@ -72,8 +74,29 @@ final class Requests {
         void refused();
     }
 
-    /** Evaluated, and waiting for the disk: what it read was not in memory. */
-    private record Reading(Replica.Execute execute, Evaluation evaluation, long leaseSequence) {}
+    /**
+     * Both have {@link #onResumed} called with a ticket in a later turn of the replica.
+     *
+     * @param evaluate a time slice of a long evaluation is over
+     * @param read the disk has read what a batch wanted
+     */
+    record Later(LongConsumer evaluate, LongConsumer read) {}
+
+    /**
+     * Evaluated, with CPU time or a disk read still to come.
+     *
+     * @param missedBytes what it read that was not in memory
+     */
+    private record Unpaid(
+            Replica.Execute execute,
+            Evaluation evaluation,
+            long leaseSequence,
+            long workNanos,
+            long missedBytes) {
+        Unpaid owing(long nanos, long bytes) {
+            return new Unpaid(execute, evaluation, leaseSequence, nanos, bytes);
+        }
+    }
 
     private record Parked(Replica.Execute execute, long untilNanos) {}
 
@@ -89,14 +112,13 @@ final class Requests {
     private final Waits waits;
     private final TxnSweeper sweeper;
     private final Host host;
-    /** Has {@link #onRead} called with a ticket in a turn of the replica. */
-    private final LongConsumer read;
+    private final Later later;
 
     private final ClockDoor door;
     private final Latches latches = new Latches();
     private final ArrayDeque<Parked> parked = new ArrayDeque<>();
     private final TreeMap<Long, Replica.Execute> waiting = new TreeMap<>();
-    private final TreeMap<Long, Reading> reading = new TreeMap<>();
+    private final TreeMap<Long, Unpaid> unpaid = new TreeMap<>();
     /** Whose each ticket is, for whoever follows single requests; empty while nobody does. */
     private final TreeMap<Long, TxnId> owners = new TreeMap<>();
     /** Tickets that were granted and not evaluated yet. */
@@ -111,7 +133,7 @@ final class Requests {
             RangeSplitter splitter,
             Closer closer,
             Host host,
-            LongConsumer read,
+            Later later,
             ActorRef<BatchAnswer> protections) {
         this.splitter = splitter;
         this.closer = closer;
@@ -122,7 +144,7 @@ final class Requests {
         this.group = group;
         this.leasing = leasing;
         this.host = host;
-        this.read = read;
+        this.later = later;
         this.door =
                 new ClockDoor(clock(), context.services()::emit, context.range().toString());
         this.garbage = new GarbageCollection(
@@ -335,8 +357,8 @@ final class Requests {
         TxnId owner = owners.remove(ticket);
         if (owner != null) {
             Behind behind = new Behind(context.range(), Optional.of(owner));
-            next.forEach(later -> context.services()
-                    .reached(ReplicaStage.LATCH_FREED, owners.get(later), behind));
+            next.forEach(freed -> context.services()
+                    .reached(ReplicaStage.LATCH_FREED, owners.get(freed), behind));
         }
     }
 
@@ -413,16 +435,33 @@ final class Requests {
 
     /** Charges an evaluation's CPU and disk time, then carries it out. */
     private void pay(long ticket, Replica.Execute execute, Evaluation evaluation) {
-        context.services()
-                .charge(context.costs().evaluationNanos(execute.batch(), evaluation.reply()));
+        long workNanos = context.costs().evaluationNanos(execute.batch(), evaluation.reply());
         execute.slot().onEvaluated(evaluation.reply());
         long missedBytes = context.engine().takeMissedBytes();
-        if (missedBytes == 0 && !Buggify.at(BuggifyPoint.REQUEST_READS_DISK)) {
+        if (workNanos <= Cores.TIME_SLICE_NANOS
+                && missedBytes == 0
+                && !Buggify.at(BuggifyPoint.REQUEST_READS_DISK)) {
+            context.services().charge(workNanos);
             carryOut(ticket, execute, evaluation);
         } else {
-            reached(ReplicaStage.READ, execute);
-            reading.put(ticket, new Reading(execute, evaluation, leaseSequence()));
-            context.services().disk().transfer(missedBytes, () -> read.accept(ticket));
+            payPart(
+                    ticket,
+                    new Unpaid(execute, evaluation, leaseSequence(), workNanos, missedBytes));
+        }
+    }
+
+    private void payPart(long ticket, Unpaid owed) {
+        long nanos = Math.min(owed.workNanos(), Cores.TIME_SLICE_NANOS);
+        context.services().charge(nanos);
+        if (nanos < owed.workNanos()) {
+            unpaid.put(ticket, owed.owing(owed.workNanos() - nanos, owed.missedBytes()));
+            later.evaluate().accept(ticket);
+        } else {
+            reached(ReplicaStage.READ, owed.execute());
+            unpaid.put(ticket, owed.owing(0, 0));
+            context.services()
+                    .disk()
+                    .transfer(owed.missedBytes(), () -> later.read().accept(ticket));
         }
     }
 
@@ -465,14 +504,17 @@ final class Requests {
         return leasing.lease().orElseThrow().sequence();
     }
 
-    /**
-     * The disk has read what a batch wanted. An effect counts under the lease it was made under.
-     */
-    void onRead(long ticket) {
-        Reading done = reading.remove(ticket);
+    /** A time slice or a disk read is over. An effect counts under the lease it was made under. */
+    void onResumed(long ticket) {
+        Unpaid done = unpaid.remove(ticket);
         if (done == null) {
             return; // refused meanwhile
         }
+        if (done.workNanos() > Cores.TIME_SLICE_NANOS || done.missedBytes() > 0) {
+            payPart(ticket, done);
+            return;
+        }
+        context.services().charge(done.workNanos());
         if (done.evaluation().effect().isEmpty()
                 || leasing.maySatisfy() && done.leaseSequence() == leaseSequence()) {
             carryOut(ticket, done.execute(), done.evaluation());
@@ -632,8 +674,8 @@ final class Requests {
         }
         waiting.values().forEach(execute -> refuse(execute, Optional.empty()));
         waiting.clear();
-        reading.values().forEach(each -> refuse(each.execute(), Optional.empty()));
-        reading.clear();
+        unpaid.values().forEach(each -> refuse(each.execute(), Optional.empty()));
+        unpaid.clear();
         granted.clear();
         waits.takeAll().forEach(execute -> refuse(execute, Optional.empty()));
         feeds.takeDue(false).forEach(execute -> refuse(execute, Optional.empty()));
