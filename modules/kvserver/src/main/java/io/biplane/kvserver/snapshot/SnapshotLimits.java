@@ -27,6 +27,12 @@ public record SnapshotLimits(
     /** At this rate a part of the usual size takes all of the usual patience. Our choice. */
     private static final long BYTES_PER_SECOND_MIN = 42 << 10;
 
+    /**
+     * For so long a node that waits for its disk keeps a transfer alive. Source: CockroachDB
+     * {@code kv.queue.process.guaranteed_time_budget}.
+     */
+    static final long DISK_PATIENCE_NANOS = 60 * Nanos.SECONDS;
+
     public SnapshotLimits {
         Nanos.positive(bytesPerSecond, "snapshot rate");
         Nanos.positive(partBytes, "snapshot part");
@@ -67,6 +73,11 @@ public record SnapshotLimits(
      */
     long resendNanos(long bytes) {
         return Math.max(resendNanos, bytes * Nanos.SECONDS / BYTES_PER_SECOND_MIN);
+    }
+
+    /** How often a node that waits for its disk says so: before its peer would send again. */
+    long keepAliveNanos() {
+        return resendNanos / 2;
     }
 
     /** How long a part of that size occupies the sender. */

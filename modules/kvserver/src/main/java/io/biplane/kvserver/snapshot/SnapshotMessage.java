@@ -12,6 +12,8 @@ import io.biplane.storage.engine.SpanSnapshot;
  *        ◄── Queued                    others come first; the offer is repeated
  *        ◄── Accepted
  *   Part ──► …                         as window and rate allow
+ *   Queued ──►                         the sender waits for its disk; answered with Received
+ *        ◄── Queued                    the receiver waits for its disk
  *        ◄── Received                  so many parts are here; all of them: it has been handed over
  *        ◄── Refused                   no room, or a transfer that is not known (any more)
  *   Abandon ──►                        the sender gives up, or is told to; said once

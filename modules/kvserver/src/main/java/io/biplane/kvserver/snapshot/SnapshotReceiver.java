@@ -51,11 +51,22 @@ final class SnapshotReceiver {
     private static final class Assembly {
         private final Offer offer;
         private final List<SpanSnapshot> parts = new ArrayList<>();
+        /** How many of the parts are on the disk. Only these are acknowledged. */
+        private int writtenCount;
+        /** While writing: since when the next write is awaited. */
+        private long writingSinceNanos;
+        /** While writing: when the sender is told next that the transfer waits for the disk. */
+        private long keepAliveAtNanos;
+
         private long heardAtNanos;
 
         Assembly(Offer offer, long nowNanos) {
             this.offer = offer;
             this.heardAtNanos = nowNanos;
+        }
+
+        boolean isWriting() {
+            return writtenCount < parts.size();
         }
 
         InstallSnapshot whole() {
@@ -84,8 +95,8 @@ final class SnapshotReceiver {
     void onMessage(SnapshotMessage message, long nowNanos) {
         if (message instanceof Offer offer) {
             onOffer(offer, nowNanos);
-        } else if (message instanceof Part part) {
-            onPart(part, nowNanos);
+        } else if (message instanceof Part || message instanceof Queued) {
+            onSenderActive(message, nowNanos);
         } else if (message instanceof Abandon abandon) {
             line.remove(abandon.id());
             underWay = underWay.filter(assembly -> !assembly.offer.id().equals(abandon.id()));
@@ -96,7 +107,7 @@ final class SnapshotReceiver {
     private void onOffer(Offer offer, long nowNanos) {
         if (isUnderWay(offer.id())) {
             underWay.get().heardAtNanos = nowNanos;
-            tell(new Received(offer.id(), underWay.get().parts.size()));
+            tell(new Received(offer.id(), underWay.get().writtenCount));
         } else if (done.containsKey(offer.id())) {
             tell(new Received(offer.id(), done.get(offer.id())));
         } else if (!hasRoomFor.test(offer.bytes())) {
@@ -124,7 +135,7 @@ final class SnapshotReceiver {
         underWay = underWay.filter(assembly -> !assembly.offer.id().from().equals(id.from()));
     }
 
-    private boolean isUnderWay(TransferId id) {
+    boolean isUnderWay(TransferId id) {
         return underWay.filter(assembly -> assembly.offer.id().equals(id)).isPresent();
     }
 
@@ -140,26 +151,47 @@ final class SnapshotReceiver {
         tell(new Accepted(offer.id()));
     }
 
-    private void onPart(Part part, long nowNanos) {
-        if (done.containsKey(part.id())) {
-            tell(new Received(part.id(), done.get(part.id())));
-        } else if (!isUnderWay(part.id())) {
-            tell(new Refused(part.id(), "the transfer is not known"));
+    /** A part or a keep-alive. Only the next part goes to the disk, and only once. */
+    private void onSenderActive(SnapshotMessage message, long nowNanos) {
+        TransferId id = message.id();
+        if (done.containsKey(id)) {
+            tell(new Received(id, done.get(id)));
+        } else if (!isUnderWay(id)) {
+            tell(new Refused(id, "the transfer is not known"));
         } else {
             Assembly assembly = underWay.get();
             assembly.heardAtNanos = nowNanos;
-            if (part.number() == assembly.parts.size()) {
+            if (message instanceof Part part && part.number() == assembly.parts.size()) {
+                if (!assembly.isWriting()) {
+                    awaitWrite(assembly, nowNanos);
+                }
                 assembly.parts.add(part.content());
-            }
-            boolean isWhole = assembly.parts.size() == assembly.offer.partCount();
-            if (isWhole) {
-                hand(assembly);
-            }
-            tell(new Received(part.id(), assembly.parts.size()));
-            if (isWhole) {
-                begin(nowNanos);
+                outputs.add(new SnapshotOutput.Write(part));
+            } else {
+                tell(new Received(id, assembly.writtenCount));
             }
         }
+    }
+
+    private void awaitWrite(Assembly assembly, long nowNanos) {
+        assembly.writingSinceNanos = nowNanos;
+        assembly.keepAliveAtNanos = nowNanos + limits.keepAliveNanos();
+    }
+
+    /** The disk has taken in the next part of a transfer. */
+    void onWritten(TransferId id, long nowNanos) {
+        if (!isUnderWay(id)) {
+            return;
+        }
+        Assembly assembly = underWay.get();
+        assembly.writtenCount++;
+        assembly.heardAtNanos = nowNanos;
+        awaitWrite(assembly, nowNanos);
+        if (assembly.writtenCount == assembly.offer.partCount()) {
+            hand(assembly);
+        }
+        tell(new Received(id, assembly.writtenCount));
+        begin(nowNanos);
     }
 
     private void hand(Assembly assembly) {
@@ -189,8 +221,25 @@ final class SnapshotReceiver {
     /** Lets go of what nothing was heard of for too long. */
     void tick(long nowNanos) {
         line.values().removeIf(waiting -> nowNanos >= endOf(waiting.heardAtNanos()));
-        underWay = underWay.filter(assembly -> nowNanos < endOf(assembly.heardAtNanos));
+        underWay = underWay.filter(assembly -> nowNanos < endOf(assembly));
+        underWay.filter(assembly -> assembly.isWriting() && nowNanos >= assembly.keepAliveAtNanos)
+                .ifPresent(assembly -> {
+                    assembly.keepAliveAtNanos = nowNanos + limits.keepAliveNanos();
+                    tell(new Queued(assembly.offer.id()));
+                });
         begin(nowNanos);
+    }
+
+    /** While the disk writes, the sender has no reason to say anything. */
+    private long endOf(Assembly assembly) {
+        return assembly.isWriting()
+                ? assembly.writingSinceNanos + SnapshotLimits.DISK_PATIENCE_NANOS
+                : endOf(assembly.heardAtNanos);
+    }
+
+    private long deadlineNanos(Assembly assembly) {
+        return Math.min(
+                endOf(assembly), assembly.isWriting() ? assembly.keepAliveAtNanos : Long.MAX_VALUE);
     }
 
     private long endOf(long heardAtNanos) {
@@ -199,7 +248,7 @@ final class SnapshotReceiver {
 
     /** When {@link #tick} has something to do next. */
     long deadlineNanos() {
-        long due = underWay.map(assembly -> endOf(assembly.heardAtNanos)).orElse(Long.MAX_VALUE);
+        long due = underWay.map(this::deadlineNanos).orElse(Long.MAX_VALUE);
         for (Map.Entry<TransferId, Waiting> waiting : line.entrySet()) {
             due = Math.min(due, endOf(waiting.getValue().heardAtNanos()));
         }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The sending half: orders wait in line, two are under way. No clock, no actor: whoever calls
@@ -36,6 +37,8 @@ final class SnapshotSender {
     private SnapshotLimits limits;
     /** Snapshots that wait for a slot, first come first served. */
     private final ArrayDeque<SnapshotTransfers.Send> line = new ArrayDeque<>();
+
+    private final AttemptBackoff backoff = new AttemptBackoff();
     /** Failures not told yet: who asked would try again at once. */
     private final ArrayDeque<Failure> failures = new ArrayDeque<>();
     /** What is to be carried out since the caller last took it. */
@@ -74,6 +77,10 @@ final class SnapshotSender {
         private int next;
         /** Bytes of the parts from {@link #received} up to {@link #next}. */
         private long unacknowledgedBytes;
+        /** Parts that the disk is reading. Nothing is sent again until they have left. */
+        private int readingCount;
+        /** While {@link #readingCount} is above 0: since when the first of them is awaited. */
+        private long readingSinceNanos;
         /** When the receiver said something last; the start if it never did. */
         private long heardAtNanos;
         /** When something was said to it last. */
@@ -179,8 +186,24 @@ final class SnapshotSender {
         transfer.next = Math.max(transfer.next, transfer.received);
         if (transfer.received == transfer.parts.size()) {
             free(transfer);
-            end(transfer.order, true, "");
+            end(transfer.order, true, "", transfer.heardAtNanos);
         }
+    }
+
+    /** The disk has read a part, which leaves now unless it was acknowledged meanwhile. */
+    void onRead(SnapshotMessage.Part part, long nowNanos) {
+        for (Transfer transfer : those(transfer -> transfer.id.equals(part.id()))) {
+            transfer.readingCount--;
+            transfer.readingSinceNanos = nowNanos;
+            if (part.number() >= transfer.received) {
+                transfer.toldAtNanos = nowNanos;
+                tell(transfer, part);
+            }
+        }
+    }
+
+    boolean isUnderWay(TransferId id) {
+        return underWay.stream().anyMatch(transfer -> transfer.id.equals(id));
     }
 
     /** A node's process is gone. */
@@ -193,7 +216,9 @@ final class SnapshotSender {
         failures.add(new Failure(transfer.order, detail, nowNanos + limits.pauseNanos()));
     }
 
-    private void end(SnapshotTransfers.Send order, boolean isDelivered, String detail) {
+    private void end(
+            SnapshotTransfers.Send order, boolean isDelivered, String detail, long nowNanos) {
+        backoff.onEnd(order, nowNanos);
         SnapshotTransfers.Ended ended =
                 new SnapshotTransfers.Ended(order.message().to(), order.to(), isDelivered, detail);
         outputs.add(new SnapshotOutput.End(order, ended));
@@ -205,13 +230,17 @@ final class SnapshotSender {
     void tick(long nowNanos) {
         while (!failures.isEmpty() && failures.peek().tellAtNanos() <= nowNanos) {
             Failure failure = failures.poll();
-            end(failure.order(), false, failure.detail());
+            end(failure.order(), false, failure.detail(), nowNanos);
         }
         for (Transfer silent : those(transfer -> nowNanos >= givenUpAtNanos(transfer))) {
             tell(silent, new SnapshotMessage.Abandon(silent.id));
             fail(silent, "the receiver is silent", nowNanos);
         }
-        for (var order = next(); order.isPresent(); order = next()) {
+        for (Transfer stuck : those(transfer -> nowNanos >= readGivenUpAtNanos(transfer))) {
+            tell(stuck, new SnapshotMessage.Abandon(stuck.id));
+            fail(stuck, "the sender's disk is stalled", nowNanos);
+        }
+        for (var order = next(nowNanos); order.isPresent(); order = next(nowNanos)) {
             begin(order.get(), nowNanos);
         }
         underWay.forEach(transfer -> advance(transfer, nowNanos));
@@ -221,15 +250,29 @@ final class SnapshotSender {
         return transfer.heardAtNanos + limits.patienceNanos();
     }
 
+    private static long readGivenUpAtNanos(Transfer transfer) {
+        return transfer.readingCount == 0
+                ? Long.MAX_VALUE
+                : transfer.readingSinceNanos + SnapshotLimits.DISK_PATIENCE_NANOS;
+    }
+
     /** The first order that can begin. */
-    private Optional<SnapshotTransfers.Send> next() {
+    private Optional<SnapshotTransfers.Send> next(long nowNanos) {
+        return withFreeSlot()
+                .filter(order -> backoff.notBeforeNanos(order) <= nowNanos)
+                .findFirst();
+    }
+
+    /** The orders that wait for nothing but their back-off. */
+    private Stream<SnapshotTransfers.Send> withFreeSlot() {
         return underWay.size() == SLOTS
-                ? Optional.empty()
-                : line.stream().filter(order -> to(order.to()).isEmpty()).findFirst();
+                ? Stream.empty()
+                : line.stream().filter(order -> to(order.to()).isEmpty());
     }
 
     private void begin(SnapshotTransfers.Send order, long nowNanos) {
         line.remove(order);
+        backoff.onBegin(nowNanos);
         TransferId id = new TransferId(ids.node(), ids.incarnation(), ids.nextNumber());
         Rate rate = freeRates.isEmpty() ? new Rate() : freeRates.pop();
         long partBytes =
@@ -246,14 +289,22 @@ final class SnapshotSender {
             }
             return;
         }
-        if (isOverdue(transfer, nowNanos)) {
+        if (transfer.readingCount > 0) {
+            if (nowNanos >= transfer.toldAtNanos + limits.keepAliveNanos()) {
+                transfer.toldAtNanos = nowNanos;
+                tell(transfer, new SnapshotMessage.Queued(transfer.id));
+            }
+        } else if (isOverdue(transfer, nowNanos)) {
             goBack(transfer);
         }
         Rate rate = transfer.rate;
         while (hasRoom(transfer) && nowNanos >= rate.mayTellAtNanos) {
             SpanSnapshot part = transfer.parts.get(transfer.next);
-            tell(transfer, new SnapshotMessage.Part(transfer.id, transfer.next, part));
-            transfer.toldAtNanos = nowNanos;
+            outputs.add(new SnapshotOutput.Read(
+                    new SnapshotMessage.Part(transfer.id, transfer.next, part)));
+            if (transfer.readingCount++ == 0) {
+                transfer.readingSinceNanos = nowNanos;
+            }
             transfer.next++;
             transfer.unacknowledgedBytes += part.bytes();
             rate.mayTellAtNanos =
@@ -301,7 +352,7 @@ final class SnapshotSender {
         for (Transfer transfer : underWay) {
             due = Math.min(due, deadlineNanos(transfer));
         }
-        return next().isPresent() ? Long.MIN_VALUE : due;
+        return withFreeSlot().mapToLong(backoff::notBeforeNanos).reduce(due, Math::min);
     }
 
     private long deadlineNanos(Transfer transfer) {
@@ -309,7 +360,10 @@ final class SnapshotSender {
         if (!transfer.isAccepted) {
             return Math.min(due, transfer.toldAtNanos + limits.resendNanos());
         }
-        if (transfer.hasUnacknowledged()) {
+        if (transfer.readingCount > 0) {
+            due = Math.min(due, readGivenUpAtNanos(transfer));
+            due = Math.min(due, transfer.toldAtNanos + limits.keepAliveNanos());
+        } else if (transfer.hasUnacknowledged()) {
             due = Math.min(due, resendAtNanos(transfer));
         }
         return hasRoom(transfer) ? Math.min(due, transfer.rate.mayTellAtNanos) : due;

@@ -121,7 +121,7 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
     private long alarmAtNanos = Long.MAX_VALUE;
 
     /** A part that the disk moves, and what happens then. */
-    private record OnDisk(long bytes, Runnable then) {}
+    private record OnDisk(SnapshotMessage.Part part, Runnable then) {}
 
     private SnapshotTransfers(
             ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
@@ -176,9 +176,6 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
         SnapshotMessage message = parcel.message();
         if (message.id().from().equals(setup.self())) {
             sender.onReply(message, nowNanos());
-        } else if (message instanceof SnapshotMessage.Part part) {
-            chargeFor(part.content());
-            onDisk(part, () -> receiver.onMessage(message, nowNanos()));
         } else {
             receiver.onMessage(message, nowNanos());
         }
@@ -189,7 +186,8 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
      * keep their order.
      */
     private void onDisk(SnapshotMessage.Part part, Runnable then) {
-        line.add(new OnDisk(part.content().bytes(), then));
+        chargeFor(part.content());
+        line.add(new OnDisk(part, then));
         if (line.size() == 1) {
             moveFirst();
         }
@@ -197,14 +195,22 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
 
     private void moveFirst() {
         ActorRef<Command> self = getContext().getSelf();
-        setup.services().disk().transfer(line.peek().bytes(), () -> self.tell(DiskDone.INSTANCE));
+        long bytes = line.peek().part().content().bytes();
+        setup.services().disk().transfer(bytes, () -> self.tell(DiskDone.INSTANCE));
     }
 
     private void onDiskDone() {
         line.poll().then().run();
+        while (!line.isEmpty() && !isUnderWay(line.peek().part().id())) {
+            line.poll();
+        }
         if (!line.isEmpty()) {
             moveFirst();
         }
+    }
+
+    private boolean isUnderWay(TransferId id) {
+        return sender.isUnderWay(id) || receiver.isUnderWay(id);
     }
 
     /** Reading rows, or taking them in, costs what a scan's rows cost. */
@@ -238,22 +244,18 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
     }
 
     private void carryOut(SnapshotOutput output) {
-        if (output instanceof SnapshotOutput.Tell tell) {
-            setup.services().charge(setup.costs().rpcNanos());
-            if (tell.message() instanceof SnapshotMessage.Part part) {
-                chargeFor(part.content());
-                onDisk(part, () -> send(tell));
-            } else {
-                send(tell);
-            }
-        } else if (output instanceof SnapshotOutput.End end) {
-            end.order().replyTo().tell(end.ended());
-        } else if (output instanceof SnapshotOutput.Arrive arrive) {
-            setup.arrivals().tell(arrive.arrived());
+        switch (output) {
+            case SnapshotOutput.Tell tell -> send(tell);
+            case SnapshotOutput.Read(var part) -> onDisk(part, () -> sender.onRead(part, nowNanos()));
+            case SnapshotOutput.Write(var part) ->
+                onDisk(part, () -> receiver.onWritten(part.id(), nowNanos()));
+            case SnapshotOutput.End(var order, var ended) -> order.replyTo().tell(ended);
+            case SnapshotOutput.Arrive(var arrived) -> setup.arrivals().tell(arrived);
         }
     }
 
     private void send(SnapshotOutput.Tell tell) {
+        setup.services().charge(setup.costs().rpcNanos());
         setup.nodes()
                 .send(
                         tell.node(),

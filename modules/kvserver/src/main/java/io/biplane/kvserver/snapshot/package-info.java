@@ -13,6 +13,8 @@
  * and takes one at a time; others wait, in order. A window of unacknowledged bytes lets far
  * receivers keep up. What is lost is sent again from the last part acknowledged; silence longer
  * than the patience, a dead peer, a refusal end a transfer, and Raft decides what is wanted then.
+ * The wait for a disk is not silence: the waiting side sends keep-alives, and no part is queued
+ * twice. Repeated snapshots of one range to one node back off exponentially.
  *
  * <p>Invariants: a snapshot arrives whole or not at all; each order ends once, unless it is
  * cancelled or the process dies; nothing of a transfer survives the process, so that a

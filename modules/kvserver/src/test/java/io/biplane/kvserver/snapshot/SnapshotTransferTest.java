@@ -24,8 +24,10 @@ import io.biplane.storage.engine.Version;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,6 +59,13 @@ class SnapshotTransferTest {
         private final List<SnapshotTransfers.Arrived> arrived = new ArrayList<>();
         private final List<SnapshotTransfers.Ended> ended = new ArrayList<>();
         private final TreeMap<NodeId, Long> partBytes = new TreeMap<>();
+        /** The ends of the disks' reads and writes; all nodes share one disk. */
+        private final ArrayDeque<DiskWork> disk = new ArrayDeque<>();
+
+        private record DiskWork(long atNanos, Runnable then) {}
+
+        private long diskNanos;
+        private int diskCount;
         private boolean isCut;
         private long nowNanos;
         private long letterCount;
@@ -83,6 +92,9 @@ class SnapshotTransferTest {
                 if (!letters.isEmpty()) {
                     next = Math.min(next, letters.peek().atNanos());
                 }
+                if (!disk.isEmpty()) {
+                    next = Math.min(next, disk.peek().atNanos());
+                }
                 if (next > untilNanos) {
                     nowNanos = untilNanos;
                     return;
@@ -91,7 +103,16 @@ class SnapshotTransferTest {
                 while (!letters.isEmpty() && letters.peek().atNanos() <= nowNanos) {
                     deliver(letters.poll());
                 }
+                while (!disk.isEmpty() && disk.peek().atNanos() <= nowNanos) {
+                    disk.poll().then().run();
+                }
             }
+        }
+
+        private void onDisk(Runnable then) {
+            diskCount++;
+            long beginNanos = disk.isEmpty() ? nowNanos : disk.getLast().atNanos();
+            disk.add(new DiskWork(beginNanos + diskNanos, then));
         }
 
         private void deliver(Letter letter) {
@@ -112,6 +133,10 @@ class SnapshotTransferTest {
             for (SnapshotOutput output : outputs) {
                 if (output instanceof SnapshotOutput.Tell tell) {
                     post(tell);
+                } else if (output instanceof SnapshotOutput.Read(var part)) {
+                    onDisk(() -> senders.get(part.id().from()).onRead(part, nowNanos));
+                } else if (output instanceof SnapshotOutput.Write(var part)) {
+                    onDisk(() -> receiver.onWritten(part.id(), nowNanos));
                 } else if (output instanceof SnapshotOutput.End end) {
                     ended.add(end.ended());
                 } else if (output instanceof SnapshotOutput.Arrive arrive) {
@@ -298,6 +323,60 @@ class SnapshotTransferTest {
         assertThat(wire.ended).hasSize(1);
         assertThat(wire.ended.get(0).detail()).contains("no room");
         assertThat(wire.partBytes).isEmpty();
+    }
+
+    /** Slower than the resend timer, and slower than the patience. */
+    @ParameterizedTest
+    @ValueSource(longs = {300 * MILLIS, 5 * SECONDS})
+    void when_theDisksAreSlow_then_eachPartIsReadSentAndWrittenOnce(long diskNanos) {
+        Wire wire = new Wire(1, 0, Long.MAX_VALUE);
+        wire.diskNanos = diskNanos;
+        SnapshotTransfers.Send order = order(1, 40);
+        wire.sender(1).add(order);
+        wire.run(600 * SECONDS);
+
+        SpanSnapshot content = ((SnapshotData) order.message().snapshot().data()).content();
+        assertThat(wire.ended).hasSize(1).allMatch(SnapshotTransfers.Ended::isDelivered);
+        assertThat(wire.partBytes.get(new NodeId(1))).isEqualTo(content.bytes());
+        assertThat(wire.diskCount).isEqualTo(2 * content.cut(LIMITS.partBytes()).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, disk is stalled", "1, transfer is not known"})
+    void when_aDiskStalls_then_theTransferIsGivenUp(int worksBefore, String detail) {
+        Wire wire = new Wire(1, 0, Long.MAX_VALUE);
+        wire.sender(1).add(order(1, 1));
+        while (wire.diskCount < worksBefore) {
+            wire.run(wire.nowNanos + MILLIS / 2);
+        }
+        wire.diskNanos = 600 * SECONDS;
+        wire.run(70 * SECONDS);
+
+        assertThat(wire.ended).hasSize(1);
+        assertThat(wire.ended.get(0).detail()).contains(detail);
+    }
+
+    /** Without room the offer is refused; with room the replica drops the snapshot as unusable. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, Long.MAX_VALUE})
+    void when_aSnapshotIsOrderedAgainAndAgain_then_theAttemptsBackOff(long roomBytes) {
+        Wire wire = new Wire(1, 0, roomBytes);
+        int orderCount = 0;
+        while (wire.nowNanos < 60 * SECONDS) {
+            if (wire.ended.size() == orderCount) {
+                wire.sender(1).add(order(1, 1));
+                orderCount++;
+            }
+            wire.run(wire.nowNanos + 10 * MILLIS);
+        }
+        assertThat(orderCount).isBetween(10, 16);
+
+        // Other ranges do not wait for it.
+        int endedCount = wire.ended.size();
+        wire.sender(1).add(order(2, 1));
+        wire.run(wire.nowNanos + 600 * MILLIS);
+        assertThat(wire.ended.subList(endedCount, wire.ended.size()))
+                .anyMatch(ended -> ended.follower().is(ReplicaId.of(2)));
     }
 
     @Test
