@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
 scenario: packets arrive twice
 description: >-
-  TCP drops the copies, so nothing is done twice. They take room, though: the narrow links of the leaseholder carry rows of 4 KiB
+  TCP drops the copies, so nothing is done twice. They take room, though: the narrow link of the leaseholder carries rows of 4 KiB
   with ease, until every packet comes twice and messages queue up.
 
 clusters:
@@ -15,8 +15,8 @@ load:
   kv: { workload: kv, clients: 30, rate: 40/s, read_percent: 0, keys: 1000, value_size: 4KiB, timeout: 30s }
 
 timeline:
-  - { at: 1s, id: once, slow_network: { from: leaseholder(main.kv), bandwidth: 256KiB/s }, for: 4s }
-  - { at: 6s, id: twice, slow_network: { from: leaseholder(main.kv), bandwidth: 256KiB/s, duplicate: 100% }, for: 4s }
+  - { at: 1s, id: once, slow_network: { from: leaseholder(main.kv), bandwidth: 512KiB/s }, for: 4s }
+  - { at: 6s, id: twice, slow_network: { from: leaseholder(main.kv), bandwidth: 512KiB/s, duplicate: 100% }, for: 4s }
 
 warmup: 0s
 horizon: 12s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
-scenario: the links between the clusters carry less than the clients write
+scenario: the link between the clusters carries less than the clients write
 description: >-
-  For a minute the links between the clusters carry about a third of the writes. The lag grows, the primary's clients are as fast as
-  before, and the standby catches up when the links are wide again.
+  For a minute the link between the clusters carries about a third of the writes. The lag grows, the primary's clients are as fast as
+  before, and the standby catches up when the link is wide again.
 
 clusters:
   east: { nodes: 3, storage: heap }

@@ -195,8 +195,8 @@ public final class Network {
     }
 
     /**
-     * Lets so many bytes a second pass each of some links; the rest waits with its sender, and
-     * leaves at once when the rule ends.
+     * Lets so many bytes a second pass some links together, in equal shares; the rest waits with
+     * its sender, and leaves at once when the rule ends.
      *
      * @param isNarrow whether it is about the link from a sender to a receiver, by name
      * @param bytesPerSecond above 0

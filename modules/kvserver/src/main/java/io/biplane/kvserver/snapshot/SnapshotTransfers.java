@@ -246,7 +246,8 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
     private void carryOut(SnapshotOutput output) {
         switch (output) {
             case SnapshotOutput.Tell tell -> send(tell);
-            case SnapshotOutput.Read(var part) -> onDisk(part, () -> sender.onRead(part, nowNanos()));
+            case SnapshotOutput.Read(var part) ->
+                onDisk(part, () -> sender.onRead(part, nowNanos()));
             case SnapshotOutput.Write(var part) ->
                 onDisk(part, () -> receiver.onWritten(part.id(), nowNanos()));
             case SnapshotOutput.End(var order, var ended) -> order.replyTo().tell(ended);

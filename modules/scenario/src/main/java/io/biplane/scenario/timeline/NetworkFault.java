@@ -184,7 +184,8 @@ public sealed interface NetworkFault extends Verb {
      *
      * @param burstNanos mean length of the times in which all are lost; 0 when each is lost for
      *     itself
-     * @param bytesPerSecond what passes each way between two machines; 0 for as much as before
+     * @param bytesPerSecond what passes each way, for all pairs of machines together; 0 for as much
+     *     as before
      */
     record SlowNetwork(
             List<Target> from,

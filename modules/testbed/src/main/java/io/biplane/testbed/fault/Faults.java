@@ -212,11 +212,12 @@ public final class Faults {
             }));
         }
         if (impairment.bytesPerSecond() > 0) {
-            rules.add(network()
-                    .throttle(
-                            name + " bytes a second " + impairment.bytesPerSecond(),
-                            isAcross,
-                            impairment.bytesPerSecond()));
+            long rate = impairment.bytesPerSecond();
+            String narrow = name + " bytes a second " + rate;
+            BiPredicate<String, String> isOutward =
+                    (from, to) -> left.contains(from) && right.contains(to);
+            rules.add(network().throttle(narrow + " out", isOutward, rate));
+            rules.add(network().throttle(narrow + " back", isAcross.and(isOutward.negate()), rate));
         }
         Latency extra = impairment.extra();
         if (!extra.isZero() || rules.isEmpty() && impairment.noise().isNone()) {

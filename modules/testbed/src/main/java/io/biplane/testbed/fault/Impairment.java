@@ -9,7 +9,8 @@ import io.biplane.base.random.Latency;
  * @param lossFraction share of packets that is lost, 0 … 1
  * @param burstNanos mean length of the times in which all are lost, so that the share comes out; 0
  *     when each is lost for itself
- * @param bytesPerSecond what passes from one machine to another; 0 for as much as before
+ * @param bytesPerSecond what passes in each direction, for all pairs of machines together; 0 for as
+ *     much as before
  * @param noise what TCP makes up for
  */
 public record Impairment(

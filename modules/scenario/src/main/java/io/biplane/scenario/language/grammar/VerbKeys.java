@@ -230,7 +230,7 @@ public final class VerbKeys {
     public static final SchemaKey<Long> LINK_BANDWIDTH = optional(
             "bandwidth",
             new Drawable<>(Sizes.BANDWIDTH),
-            "Bandwidth in each direction between two machines.");
+            "Bandwidth in each direction, shared by all pairs of machines between the two sides.");
     public static final SchemaKey<Double> REORDER = defaulted(
             "reorder",
             new Drawable<>(Quantities.SHARE),
