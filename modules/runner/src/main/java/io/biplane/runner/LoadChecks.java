@@ -11,6 +11,7 @@ import io.biplane.testbed.verdict.Finding;
 import io.biplane.testbed.verdict.HistoryChecks;
 import io.biplane.testbed.verdict.Isolation;
 import io.biplane.testbed.verdict.Linearizability;
+import io.biplane.testbed.verdict.Primaries;
 import io.biplane.testbed.verdict.SpanCounts;
 import io.biplane.testbed.verdict.records.RecordsCheck;
 import io.biplane.testbed.workload.BankWorkload;
@@ -34,7 +35,9 @@ public final class LoadChecks {
      */
     public static Finding find(Check check, LoadSpec load, List<HistoryEvent> history) {
         List<HistoryEvent> events = of(load, history);
-        Finding found = judge(check, load, events);
+        Finding found = check.isDefault()
+                ? Primaries.checkEach(events, part -> judge(check, load, part))
+                : judge(check, load, events);
         // A checker of one's own decides itself what a failed read means.
         return check.ownClass().isPresent() ? found : HistoryChecks.toTheEnd(events, found);
     }
@@ -133,6 +136,11 @@ public final class LoadChecks {
         return found.outcome() == Outcome.HELD && !hasEnd
                 ? Finding.unknown("the run has stopped before its final reads")
                 : found;
+    }
+
+    /** Whether a failover has moved a load's clients to another cluster. */
+    public static boolean hasFailedOver(LoadSpec load, List<HistoryEvent> history) {
+        return Primaries.areSeveral(of(load, history));
     }
 
     private static List<HistoryEvent> of(LoadSpec load, List<HistoryEvent> history) {

@@ -27,7 +27,8 @@ record PathListener(PathRecorder paths, RunObserver observer) implements Operati
                 pending.operation().f(),
                 pending.dueAtNanos(),
                 atNanos - pending.dueAtNanos(),
-                VariantOutcome.ending(outcome));
+                outcome.ending(),
+                entry.ranges());
         long sentAtNanos = pending.firstSentAtNanos() < 0 ? atNanos : pending.firstSentAtNanos();
         paths.ended(client.name(), sample, sentAtNanos, entry);
         observer.operation(client.name(), sample);

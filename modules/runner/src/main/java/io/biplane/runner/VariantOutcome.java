@@ -33,6 +33,7 @@ import io.biplane.testbed.cluster.ZoneConformance;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.metrics.Scrape;
@@ -134,9 +135,15 @@ final class VariantOutcome {
 
     VariantResult result(Seen seen, boolean interrupted) {
         List<CheckResult> checks = new ArrayList<>();
-        scenario.expectations()
-                .always()
-                .forEach(check -> checks.add(check(seen, check, interrupted)));
+        List<String> remarks = new ArrayList<>();
+        for (Check check : scenario.expectations().always()) {
+            CheckResult found = check(seen, check, interrupted);
+            if (!check.isDefault() || found.outcome() != Outcome.UNKNOWN) {
+                checks.add(found);
+            } else if (!interrupted) {
+                remarks.add("default check " + found.name() + " is undecided: " + found.detail());
+            }
+        }
         scenario.expectations()
                 .sometimes()
                 .forEach(coverage -> checks.add(coverage(coverage, interrupted)));
@@ -174,7 +181,8 @@ final class VariantOutcome {
         return result(
                 seen,
                 verdict(checks, thresholds, notes, interrupted),
-                new VariantResult.Findings(checks, thresholds, measures(seen), notes, steps));
+                new VariantResult.Findings(
+                        checks, thresholds, measures(seen), notes, steps, remarks));
     }
 
     /**
@@ -262,12 +270,14 @@ final class VariantOutcome {
     }
 
     private Details details(Seen seen, Explainer explainer, List<Phase> phases) {
-        List<RawSample> samples = rawSamples();
+        List<RawSample> samples =
+                loads.samples().stream().flatMap(load -> load.raw().stream()).toList();
         return new Details(
                 samples,
                 loads.history().events(),
                 seen.messages(),
-                explainer.explain(phases, Phases.caught(faults, endNanos), samples),
+                explainer.explain(
+                        phases, Phases.caught(faults, endNanos), samples, seen.rangeNames()),
                 seen.scrapes());
     }
 
@@ -283,23 +293,6 @@ final class VariantOutcome {
                 Optional.empty(),
                 detail,
                 step.position());
-    }
-
-    private List<RawSample> rawSamples() {
-        List<RawSample> all = new ArrayList<>();
-        for (Samples samples : loads.samples()) {
-            samples.forEach((operation, dueAt, doneAt, outcome) -> all.add(new RawSample(
-                    samples.load(), operation, dueAt, doneAt - dueAt, ending(outcome))));
-        }
-        return all;
-    }
-
-    static RawSample.Ending ending(Samples.Outcome outcome) {
-        return switch (outcome) {
-            case OK -> RawSample.Ending.OK;
-            case FAILED -> RawSample.Ending.FAIL;
-            case UNKNOWN, UNANSWERED -> RawSample.Ending.INFO;
-        };
     }
 
     private VariantResult.Traffic traffic(Seen seen, List<Phase> phases, long endNanos) {
@@ -324,8 +317,7 @@ final class VariantOutcome {
 
     private List<Silences.Silence> outages(long endNanos) {
         return loads.samples().stream()
-                .flatMap(samples -> samples.silences("", new Samples.Window(0, endNanos)).stream())
-                .filter(Silences.Silence::isOutage)
+                .flatMap(samples -> samples.outages(new Samples.Window(0, endNanos)).stream())
                 .toList();
     }
 
@@ -434,13 +426,14 @@ final class VariantOutcome {
                                 cluster, sinceZero(world.simulation().nowNanos())));
             case RESTORES_EQUAL -> world.restores().orElseThrow().finding(this::sinceZero);
             case STANDBY_EQUAL -> seen.streams().standbyEqual();
-            case NO_LOST_WRITES ->
-                seen.streamMeasures()
-                        .lostWrites(check.load().orElseThrow(), loads.history().events())
-                        .orElseGet(() -> history(check));
             case ZONES_OBEYED -> WatchedChecks.ofEach(clusters, cluster -> zones(cluster, seen));
-            case LINEARIZABLE, SERIALIZABLE, SPAN_COUNTS, BANK_TOTAL, ROWS_CONSISTENT, OWN ->
-                history(check);
+            case NO_LOST_WRITES,
+                    LINEARIZABLE,
+                    SERIALIZABLE,
+                    SPAN_COUNTS,
+                    BANK_TOTAL,
+                    ROWS_CONSISTENT,
+                    OWN -> history(seen, check);
         };
     }
 
@@ -493,9 +486,16 @@ final class VariantOutcome {
         return nanos < 0 ? OptionalLong.empty() : OptionalLong.of(nanos);
     }
 
-    private Finding history(Check check) {
+    private Finding history(Seen seen, Check check) {
         LoadSpec load = scenario.load(check.load().orElseThrow()).orElseThrow();
-        return LoadChecks.ofServed(check, load, loads.history().events());
+        List<HistoryEvent> history = loads.history().events();
+        Optional<Finding> lost = seen.streamMeasures().lostWrites(load.name(), history);
+        if (lost.isPresent() && check.isDefault() && !LoadChecks.hasFailedOver(load, history)) {
+            // Its cluster was rewound under it, at a point that the history does not show.
+            return Finding.unknown(lost.get().detail());
+        }
+        return lost.filter(_ -> check.kind() == Check.Kind.NO_LOST_WRITES && !check.isDefault())
+                .orElseGet(() -> LoadChecks.ofServed(check, load, history));
     }
 
     /**

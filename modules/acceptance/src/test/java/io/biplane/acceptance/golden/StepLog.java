@@ -21,8 +21,16 @@ import java.util.stream.Collectors;
 /** Writes down what a run does, as golden files have it, and plants what they name. */
 final class StepLog implements RunObserver {
     /** Checked in every run; told when they are not held, or when the file names them. */
-    private static final Set<String> DEFAULT_CHECKS =
-            Set.of("raft_safety", "single_leaseholder", "tenant_isolation");
+    private static final Set<String> DEFAULT_CHECKS = Set.of(
+            "raft_safety",
+            "single_leaseholder",
+            "tenant_isolation",
+            "no_lost_writes",
+            "linearizable",
+            "serializable",
+            "span_counts",
+            "bank_total",
+            "rows_consistent");
 
     private final List<String> shownKinds;
     private final boolean isExplaining;
@@ -103,7 +111,7 @@ final class StepLog implements RunObserver {
     @Override
     public void variantEnded(VariantResult result) {
         result.findings().checks().stream()
-                .filter(check -> !DEFAULT_CHECKS.contains(check.name())
+                .filter(check -> !DEFAULT_CHECKS.contains(check.name().replaceFirst("\\(.*", ""))
                         || scenario.contains(check.name())
                         || check.outcome() != Outcome.HELD)
                 .forEach(this::verdict);
@@ -131,6 +139,7 @@ final class StepLog implements RunObserver {
                 .outages()
                 .forEach(outage -> why(
                         outage.load() + " had no answer"
+                                + (outage.ranges().isEmpty() ? "" : " on some ranges")
                                 + ifExact(
                                         " from %.3fs to %.3fs",
                                         outage.fromNanos() / 1e9, outage.untilNanos() / 1e9),

@@ -92,24 +92,41 @@ public final class RunCheck {
         boolean hasOwnChecker = scenario.expectations().always().stream()
                 .anyMatch(check -> check.ownClass().isPresent());
         List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY), hasOwnChecker);
+        Map<String, String> inTheRun = outcomes(past, label);
         List<Finding> all = new ArrayList<>();
         for (Check check : scenario.expectations().always()) {
             Optional<LoadSpec> load = check.load().flatMap(scenario::load);
-            if (load.isPresent()) {
+            // The run lists no default check that it could not decide.
+            boolean isLeftOut =
+                    check.isDefault() && !past.isEmpty() && !inTheRun.containsKey(check.label());
+            if (load.isPresent() && !isLeftOut) {
                 var finding = isInterrupted
                         ? LoadChecks.INTERRUPTED
                         : LoadChecks.demanded(
                                 check, LoadChecks.ofStored(check, load.get(), history, isStopped));
-                all.add(new Finding(
-                        check.label(),
-                        finding.outcome(),
-                        finding.detail(),
-                        witnesses(finding.witnesses(), history)));
+                if (!check.isDefault() || finding.outcome() != Outcome.UNKNOWN) {
+                    all.add(new Finding(
+                            check.label(),
+                            finding.outcome(),
+                            finding.detail(),
+                            witnesses(finding.witnesses(), history)));
+                }
             }
         }
         List<String> beside = new ArrayList<>(brokenInTheRun(past, label));
         beside.removeAll(all.stream().map(Finding::check).toList());
         return new Findings(label, all, beside);
+    }
+
+    /** The stored outcome of each check of a variant, by its name. */
+    private static Map<String, String> outcomes(List<PastRun.Variant> past, String label) {
+        Map<String, String> outcomes = new TreeMap<>();
+        past.stream()
+                .filter(variant -> variant.label().equals(label))
+                .flatMap(variant -> variant.entries().values().stream())
+                .filter(entry -> entry.topic() == PastRun.Topic.CHECKS)
+                .forEach(entry -> outcomes.put(entry.name(), entry.outcome()));
+        return outcomes;
     }
 
     private static List<String> brokenInTheRun(List<PastRun.Variant> past, String label) {

@@ -1,11 +1,17 @@
 package io.biplane.cli.fuzz;
 
+import io.biplane.testbed.detail.RangeUse;
+import io.biplane.testbed.detail.RawSample;
+
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a run's files say, read line by line: each operation of {@code history.jsonl} from when it
@@ -19,9 +25,16 @@ record Account(List<Operation> operations, List<Change> changes) {
      * @param sentAt -1 when it was never sent
      * @param ending {@code ok}, {@code fail}, {@code info}, or {@code unanswered} when its time was
      *     over
+     * @param ranges from the run's result, because no file has them
      */
     record Operation(
-            String load, String name, long dueAt, long sentAt, long doneAt, String ending) {
+            String load,
+            String name,
+            long dueAt,
+            long sentAt,
+            long doneAt,
+            String ending,
+            RangeUse ranges) {
         boolean isOk() {
             return ending.equals("ok");
         }
@@ -34,7 +47,25 @@ record Account(List<Operation> operations, List<Change> changes) {
         /** What is left of it from an instant on. */
         Operation from(long at) {
             return new Operation(
-                    load, name, at, sentAt < 0 ? sentAt : Math.max(at, sentAt), doneAt, ending);
+                    load,
+                    name,
+                    at,
+                    sentAt < 0 ? sentAt : Math.max(at, sentAt),
+                    doneAt,
+                    ending,
+                    ranges);
+        }
+
+        /** The same as a range sees it: it waits there from when it was sent, or not at all. */
+        Operation on(String range) {
+            long since = ranges.waitedOn().equals(range) ? sentAt : doneAt;
+            return new Operation(load, name, since, sentAt, doneAt, ending, ranges);
+        }
+
+        /** Those on which it waited or succeeded. */
+        Stream<String> rangeNames() {
+            return Stream.concat(Stream.of(ranges.waitedOn()), ranges.served().stream())
+                    .filter(range -> !range.isEmpty());
         }
     }
 
@@ -52,6 +83,35 @@ record Account(List<Operation> operations, List<Change> changes) {
                     line));
         }
         return new Account(operations(Json.lines(folder.resolve("history.jsonl"))), changes);
+    }
+
+    /** The same with the ranges of each operation that was sent. */
+    Account withRanges(List<RawSample> samples) {
+        Map<List<?>, Deque<RangeUse>> used = new LinkedHashMap<>();
+        for (RawSample sample : samples) {
+            List<?> key = List.of(
+                    sample.load(),
+                    sample.operation(),
+                    sample.dueAtNanos(),
+                    sample.doneAtNanos(),
+                    sample.ranges().sinceNanos());
+            used.computeIfAbsent(key, _ -> new ArrayDeque<>()).add(sample.ranges());
+        }
+        List<Operation> all = new ArrayList<>();
+        for (Operation one : operations) {
+            Deque<RangeUse> same = used.getOrDefault(
+                    List.of(one.load, one.name, one.dueAt, one.doneAt, one.sentAt),
+                    new ArrayDeque<>());
+            all.add(new Operation(
+                    one.load,
+                    one.name,
+                    one.dueAt,
+                    one.sentAt,
+                    one.doneAt,
+                    one.ending,
+                    same.isEmpty() ? RangeUse.NONE : same.remove()));
+        }
+        return new Account(all, changes);
     }
 
     private static List<Operation> operations(List<Map<?, ?>> history) {
@@ -76,7 +136,8 @@ record Account(List<Operation> operations, List<Change> changes) {
                     isAnswered
                             ? (long) line.get("time")
                             : dueAt + Long.parseLong(error.split(" ")[2]),
-                    isAnswered ? (String) line.get("type") : "unanswered"));
+                    isAnswered ? (String) line.get("type") : "unanswered",
+                    RangeUse.NONE));
         }
         return operations;
     }

@@ -28,7 +28,7 @@ record LongerTimes(Readings readings, ThresholdResult told) {
             return false;
         }
         if (metric.metric() == LoadMetric.UNAVAILABLE) {
-            return endsAmidAnOutage(metric);
+            return endsAmidAnOutage(metric) || endsAmidAnOutageOfARange(metric);
         }
         List<Operation> own = readings.counting(metric, part());
         long unanswered = Readings.count(own, "unanswered");
@@ -45,9 +45,14 @@ record LongerTimes(Readings readings, ThresholdResult told) {
         if (metric.metric() == LoadMetric.UNAVAILABLE) {
             long end = readings.loaded(metric, part()).until();
             return Stream.of(metric, Readings.ofAllKinds(metric))
-                    .flatMap(kinds -> outages(kinds, Long.MAX_VALUE))
-                    .anyMatch(outage -> outage.from() < end
-                            && (outage.until() >= end || isLast(metric, outage)));
+                            .flatMap(kinds -> outages(kinds, Long.MAX_VALUE))
+                            .anyMatch(outage -> outage.from() < end
+                                    && (outage.until() >= end || isLast(metric, outage)))
+                    || endsAmidAnOutageOfARange(metric)
+                    || readings.ofRanges(metric, new Part(part().from(), Long.MAX_VALUE)).stream()
+                            .anyMatch(outage -> outage.nanos() >= Parts.SECOND
+                                    && outage.from() < end
+                                    && outage.until() > readings.parts().endNanos());
         }
         return metric.unit() == Metric.Unit.DURATION
                 && !readings.counting(metric, part()).stream().allMatch(Operation::isOk);
@@ -69,6 +74,26 @@ record LongerTimes(Readings readings, ThresholdResult told) {
         return end <= part().until()
                 && load.workload().thinkNanosMax() == 0
                 && outages(all, end).anyMatch(outage -> isLast(all, outage));
+    }
+
+    /** It lasts into the load's last second, and nothing succeeds on that range afterwards. */
+    private boolean endsAmidAnOutageOfARange(Metric.OfLoad metric) {
+        long end = Math.min(
+                readings.parts().endNanos(), readings.load(metric).arrivals().untilNanos());
+        List<Operation> all = readings.all(Readings.ofAllKinds(metric));
+        return end <= part().until()
+                && all.stream()
+                        .flatMap(Operation::rangeNames)
+                        .distinct()
+                        .anyMatch(range ->
+                                readings
+                                        .silences(metric, range, new Part(part().from(), end))
+                                        .stream()
+                                        .filter(one -> one.nanos() >= Parts.SECOND
+                                                && end - one.until() < Parts.SECOND)
+                                        .anyMatch(outage -> all.stream()
+                                                .noneMatch(one -> one.doneAt() >= outage.until()
+                                                        && one.ranges().served().contains(range))));
     }
 
     private boolean isLast(Metric.OfLoad metric, Part outage) {

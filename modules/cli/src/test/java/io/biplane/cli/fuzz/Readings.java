@@ -188,9 +188,34 @@ record Readings(Account account, Parts parts) {
                 ? silences(ofAllKinds(metric), part).stream()
                         .filter(one -> one.nanos() >= Parts.SECOND)
                 : Stream.empty();
-        return Stream.concat(silences(metric, part).stream(), shared)
+        return Stream.of(silences(metric, part).stream(), shared, ofRanges(metric, part).stream())
+                .flatMap(silences -> silences)
                 .mapToLong(Part::nanos)
                 .reduce(0, Math::max);
+    }
+
+    /** The silences of single ranges that count for a metric. */
+    List<Part> ofRanges(Metric.OfLoad metric, Part part) {
+        List<Part> silences = new ArrayList<>();
+        for (String range :
+                all(metric).stream().flatMap(Operation::rangeNames).distinct().toList()) {
+            silences.addAll(silences(metric, range, part));
+        }
+        if (isClosed(metric) && metric.operation().isPresent() && !all(metric).isEmpty()) {
+            ofRanges(ofAllKinds(metric), part).stream()
+                    .filter(one -> one.nanos() >= Parts.SECOND)
+                    .forEach(silences::add);
+        }
+        return silences;
+    }
+
+    /** The silences of one range, among the operations that waited or succeeded on it. */
+    List<Part> silences(Metric.OfLoad metric, String range, Part part) {
+        List<Operation> own = all(metric).stream()
+                .filter(one -> one.rangeNames().anyMatch(range::equals))
+                .map(one -> one.on(range))
+                .toList();
+        return silences(metric, own, part);
     }
 
     static Metric.OfLoad ofAllKinds(Metric.OfLoad metric) {
@@ -199,7 +224,10 @@ record Readings(Account account, Parts parts) {
 
     /** The stretches of a part in which such operations waited or failed, and none ended ok. */
     List<Part> silences(Metric.OfLoad metric, Part part) {
-        List<Operation> load = all(metric);
+        return silences(metric, all(metric), part);
+    }
+
+    private List<Part> silences(Metric.OfLoad metric, List<Operation> load, Part part) {
         long last = all(ofAllKinds(metric)).stream()
                 .mapToLong(Operation::doneAt)
                 .max()

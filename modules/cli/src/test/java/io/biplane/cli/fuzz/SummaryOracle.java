@@ -33,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * A second reading of a run: counts, latencies and verdicts of its summary, worked out anew from
@@ -67,7 +68,8 @@ final class SummaryOracle {
 
     /** Where the summary says something else than the files; empty when they agree. */
     static List<String> disagreements(VariantResult result, Account account, Scenario scenario) {
-        SummaryOracle oracle = new SummaryOracle(result, account, scenario);
+        SummaryOracle oracle = new SummaryOracle(
+                result, account.withRanges(result.details().operations()), scenario);
         oracle.totals("in all", result.traffic().operations(), new Part(0, Long.MAX_VALUE));
         for (Phase phase : result.traffic().phases()) {
             oracle.totals(
@@ -306,20 +308,31 @@ final class SummaryOracle {
         if (told.threshold().metric() instanceof Metric.OfLoad metric
                 && metric.metric() == LoadMetric.UNAVAILABLE
                 && told.untilNanos() > window.until()) {
-            extension(what, metric, new Part(window.until(), told.untilNanos()));
+            extension(what, metric, window.from(), new Part(window.until(), told.untilNanos()));
         } else {
             expect(what + " until", window.until(), told.untilNanos());
         }
     }
 
     /** A window of {@code unavailable} lasts until the outage at its end is over, and no longer. */
-    private void extension(String what, Metric.OfLoad metric, Part added) {
+    private void extension(String what, Metric.OfLoad metric, long from, Part added) {
         long firstAnswer = readings.all(metric).stream()
                 .filter(operation -> operation.isOk() && operation.doneAt() >= added.from())
                 .mapToLong(Operation::doneAt)
                 .min()
                 .orElse(parts.whole().until());
-        expect(what + " until", firstAnswer, added.until());
+        // Whether an outage is that of a later step is left open, so any of them may be the last.
+        Stream<Long> ofRanges =
+                readings.ofRanges(metric, new Part(from, parts.whole().until())).stream()
+                        .filter(silence -> silence.from() < added.from())
+                        .map(silence -> readings.all(metric).stream()
+                                        .anyMatch(one ->
+                                                one.isOk() && one.doneAt() >= silence.until())
+                                ? silence.until()
+                                : parts.whole().until());
+        if (ofRanges.noneMatch(until -> until == added.until())) {
+            expect(what + " until", firstAnswer, added.until());
+        }
     }
 
     /** The phase is of all loads; a bound leaves out the ramp of its own alone. */

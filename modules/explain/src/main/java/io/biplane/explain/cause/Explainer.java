@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Says why operations took long: picks the slowest of each phase and the one that stood through
@@ -49,13 +50,17 @@ public final class Explainer {
      *
      * @param calms whose operations a step can catch under way
      * @param samples every operation that ended
+     * @param rangeNames what people call a range, by its id
      */
     public Explanations explain(
-            List<Phase> phases, List<Samples.Window> calms, List<RawSample> samples) {
+            List<Phase> phases,
+            List<Samples.Window> calms,
+            List<RawSample> samples,
+            UnaryOperator<String> rangeNames) {
         Neighbours neighbours = new Neighbours(reasons.facts(), samples);
         return new Explanations(
                 slowest(phases, calms, neighbours),
-                outages(samples, neighbours),
+                outages(samples, neighbours, rangeNames),
                 wanted.stream().map(path -> explained("", path, neighbours)).toList());
     }
 
@@ -93,7 +98,8 @@ public final class Explainer {
         return other.operation().responseNanos() > one.operation().responseNanos() ? other : one;
     }
 
-    private List<Outage> outages(List<RawSample> samples, Neighbours neighbours) {
+    private List<Outage> outages(
+            List<RawSample> samples, Neighbours neighbours, UnaryOperator<String> rangeNames) {
         Map<String, List<RawSample>> byLoad = new LinkedHashMap<>();
         samples.forEach(sample ->
                 byLoad.computeIfAbsent(sample.load(), load -> new ArrayList<>()).add(sample));
@@ -103,6 +109,7 @@ public final class Explainer {
                         load,
                         silence.fromNanos(),
                         silence.untilNanos(),
+                        silence.ranges().stream().map(rangeNames).sorted().toList(),
                         neighbours.behind(
                                 reasons.withClocks(
                                         withRefusals(why(load, silence), ofLoad, silence), load),
@@ -123,7 +130,8 @@ public final class Explainer {
             return chain;
         }
         Predicate<RawSample> isWithin = sample -> sample.dueAtNanos() >= silence.fromNanos()
-                && sample.dueAtNanos() < silence.untilNanos();
+                && sample.dueAtNanos() < silence.untilNanos()
+                && isAffected(sample, silence);
         List<RawSample> due = ofLoad.stream().filter(isWithin).toList();
         Predicate<RawSample> isRefused = sample -> sample.ending() == RawSample.Ending.FAIL;
         long refused = due.stream().filter(isRefused).count();
@@ -146,7 +154,8 @@ public final class Explainer {
 
     private List<Cause> why(String load, Silences.Silence silence) {
         LongFunction<List<Cause>> upTo = until -> {
-            Silences.Silence part = new Silences.Silence(silence.fromNanos(), until);
+            Silences.Silence part =
+                    new Silences.Silence(silence.fromNanos(), until, silence.ranges());
             return witness(load, part).map(witness -> ofAll(witness, part)).orElse(List.of());
         };
         List<Cause> chain =
@@ -160,7 +169,9 @@ public final class Explainer {
      */
     private List<Cause> atItsEnd(String load, Silences.Silence silence) {
         Silences.Silence end = new Silences.Silence(
-                silence.untilNanos() - Reasons.TOLD_NANOS_MIN, silence.untilNanos());
+                silence.untilNanos() - Reasons.TOLD_NANOS_MIN,
+                silence.untilNanos(),
+                silence.ranges());
         return witness(load, silence)
                 .filter(first -> first.operation().doneAtNanos() < end.fromNanos())
                 .flatMap(first -> witness(load, end))
@@ -183,7 +194,8 @@ public final class Explainer {
                 seen.dueAtNanos() - silence.fromNanos() > silence.untilNanos() - seen.doneAtNanos()
                         ? (silence.fromNanos() + seen.dueAtNanos()) / 2
                         : (seen.doneAtNanos() + silence.untilNanos()) / 2;
-        List<Cause> other = witness(seen.load(), new Silences.Silence(middle, middle + 1))
+        List<Cause> other = witness(
+                        seen.load(), new Silences.Silence(middle, middle + 1, silence.ranges()))
                 .map(second -> beforeAll(second, silence))
                 .orElse(List.of());
         if (!Chains.addsStep(other, chain)) {
@@ -219,6 +231,7 @@ public final class Explainer {
     private Optional<OperationPath> witness(String load, Silences.Silence silence) {
         List<OperationPath> present = paths.stream()
                 .filter(path -> path.operation().load().equals(load)
+                        && isAffected(path.operation(), silence)
                         && path.operation().dueAtNanos() < silence.untilNanos()
                         && path.operation().doneAtNanos() >= silence.fromNanos())
                 .sorted(Comparator.comparingLong(path -> path.operation().dueAtNanos()))
@@ -230,6 +243,11 @@ public final class Explainer {
                         && sharedNanos(path, silence) >= sharedNanos(longest.get(), silence) / 2)
                 .min(Comparator.comparingLong(path -> path.operation().doneAtNanos()))
                 .or(() -> longest);
+    }
+
+    private static boolean isAffected(RawSample operation, Silences.Silence silence) {
+        return silence.ranges().isEmpty()
+                || silence.ranges().contains(operation.ranges().waitedOn());
     }
 
     private static boolean hasEnded(OperationPath path, Silences.Silence silence) {

@@ -19,6 +19,7 @@ import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.detail.OperationPath;
+import io.biplane.testbed.detail.RangeUse;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.Lane;
 
@@ -163,7 +164,7 @@ class UnlistedStageTest {
                 CLIENT,
                 new RawSample("kv", "write", 0, (at + 1) * MILLI, RawSample.Ending.OK),
                 0,
-                new OperationListener.Entry(1, 2, ""));
+                new OperationListener.Entry(1, 2, "", RangeUse.NONE));
         return recorder.slowest(range -> "main.kv/" + range).get(0);
     }
 

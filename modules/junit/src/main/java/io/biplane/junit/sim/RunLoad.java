@@ -169,7 +169,9 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
         claimed(all);
         Samples.Gap gap = all.longestGap("", window());
         Samples.Window behind = new Samples.Window(gap.fromNanos() + gap.nanos(), Long.MAX_VALUE);
-        if (all.acknowledged("", behind) == 0 && RunningTest.here().openTimes().ask()) {
+        Samples.Window past = new Samples.Window(fromNanos, RunningTest.here().nowNanos());
+        boolean isOpen = all.acknowledged("", behind) == 0 || all.endsInRangeOutage("", past);
+        if (isOpen && RunningTest.here().openTimes().ask()) {
             return ENDLESS;
         }
         LoadSpec load = spec();
@@ -178,7 +180,8 @@ record RunLoad(Optional<String> name, long fromNanos, String place) implements L
                 > samples().total("", window()).unanswered();
         if (RunningTest.here().nowNanos() >= loaded.untilNanos()
                 && !isAwaited
-                && all.endsInOutage("", loaded, load.workload().thinkNanosMax())) {
+                && (all.endsInOutage("", loaded, load.workload().thinkNanosMax())
+                        || all.endsInRangeOutage("", loaded))) {
             return endless("load " + load.name() + " has ended amid an outage, at "
                     + DurationText.print(loaded.untilNanos()));
         }

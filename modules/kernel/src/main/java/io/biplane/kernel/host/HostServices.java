@@ -80,14 +80,14 @@ public interface HostServices {
     void measured(Measurement measurement);
 
     /**
-     * Whether somebody follows single requests. While nobody does, a layer need not tell where they
-     * are.
+     * Whether somebody follows single requests. While nobody does, a layer reports only the stages
+     * that link a client's statement to the ranges that it asks.
      */
     boolean isTracing();
 
     /**
-     * Tells that a request is at this stage from now on. For explanations only: it costs no virtual
-     * time and is no part of the digest.
+     * Tells that a request is at this stage from now on. It costs no virtual time and is no part of
+     * the digest.
      *
      * @param request the request's id in its layer
      * @param about what the stage is about: a range, a node, the request it belongs to

@@ -284,7 +284,11 @@ final class SimProcess extends Peer implements HostServices {
 
     @Override
     public void reached(Stage stage, Object request, Object about) {
-        if (isTracing() && isAlive()) {
+        if (!isAlive()) {
+            return;
+        }
+        loop.trace().reached(loop.nowNanos(), hostName(), stage, request, about);
+        if (isTracing()) {
             loop.trace()
                     .tracer()
                     .reached(

@@ -41,6 +41,8 @@ public final class Trace {
     private long deliveryCount;
     /** Follows single requests; null while nobody does, which is asked at every request. */
     private RequestTracer tracer;
+    /** Null while there is none. */
+    private StageListener stageListener;
 
     /** A trace that digests, or one that only informs listeners. */
     public Trace(boolean digesting) {
@@ -134,6 +136,18 @@ public final class Trace {
     /** Has single requests followed from now on; they cost nothing before. */
     public void follow(RequestTracer follower) {
         tracer = follower;
+    }
+
+    /** Sets the one listener of stages, which is called whether or not requests are followed. */
+    public void onStage(StageListener listener) {
+        stageListener = listener;
+    }
+
+    /** A request has reached a stage. */
+    public void reached(long nowNanos, String host, Stage stage, Object request, Object about) {
+        if (stageListener != null) {
+            stageListener.reached(nowNanos, host, stage, request, about);
+        }
     }
 
     /** Whether single requests are followed. */

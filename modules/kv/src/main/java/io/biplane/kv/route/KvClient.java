@@ -341,14 +341,12 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private void carryOut(List<RouterOutput> outputs) {
         for (RouterOutput output : outputs) {
             if (output instanceof RouterOutput.Route route) {
-                if (services.isTracing()) {
-                    Question question = new Question(
-                            route.batch().txn(), new Asked(route.range(), route.target()));
-                    asked.put(route.attemptId(), question);
-                    askedFor.computeIfAbsent(question.batch(), first -> new ArrayList<>(1))
-                            .add(route.attemptId());
-                    services.reached(KvStage.ASK, question.batch(), question.asked());
-                }
+                Question question =
+                        new Question(route.batch().txn(), new Asked(route.range(), route.target()));
+                asked.put(route.attemptId(), question);
+                askedFor.computeIfAbsent(question.batch(), first -> new ArrayList<>(1))
+                        .add(route.attemptId());
+                services.reached(KvStage.ASK, question.batch(), question.asked());
                 kvServer.tell(new KvServerProtocol.Route(
                         route.range(),
                         route.target(),

@@ -3,6 +3,7 @@ package io.biplane.report.console;
 import io.biplane.report.outline.ClientFigures;
 import io.biplane.report.outline.Durations;
 import io.biplane.report.outline.Headline;
+import io.biplane.report.outline.LostQuorums;
 import io.biplane.report.outline.StepPhrase;
 import io.biplane.report.outline.StreamWords;
 import io.biplane.report.outline.Unmet;
@@ -161,7 +162,7 @@ public final class ShortSummary {
         return nanos.isEmpty() ? "-" : Rows.format("%.1f", Rows.millis(nanos.getAsLong()));
     }
 
-    /** The longest outages, then the most frequent errors. */
+    /** The longest outages, the ranges without a quorum, then the most frequent errors. */
     private Screen.Block trouble() {
         record Ranked(boolean isError, long size, String text) {}
         List<Ranked> all = new ArrayList<>();
@@ -171,13 +172,16 @@ public final class ShortSummary {
                 all.add(new Ranked(
                         false,
                         nanos,
-                        outage.load() + with(variant) + " had no answer for "
+                        outage.load() + with(variant) + " had no answer" + outage.place() + " for "
                                 + Durations.rounded(nanos) + " from "
                                 + Durations.seconds(outage.fromNanos())
                                 + (outage.chain().isEmpty()
                                         ? ""
                                         : ": " + Cause.words(outage.chain()))));
             });
+            LostQuorums.of(variant)
+                    .ifPresent(text ->
+                            all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
             for (ErrorTotal error : variant.traffic().errors()) {
                 all.add(new Ranked(true, error.count(), prefix(variant) + error.line()));
             }
@@ -201,7 +205,7 @@ public final class ShortSummary {
             Summary.missedSteps(withoutNote)
                     .forEach((text, position) ->
                             notes.add(prefix(variant) + "step " + text + "  " + position));
-            variant.findings().notes().forEach(note -> notes.add(prefix(variant) + note));
+            variant.findings().allNotes().forEach(note -> notes.add(prefix(variant) + note));
         }
         notes.addAll(Summary.identicalVariants(result));
         return new Screen.Block(

@@ -1,6 +1,7 @@
 package io.biplane.report.console;
 
 import io.biplane.checker.history.Visible;
+import io.biplane.report.outline.LostQuorums;
 import io.biplane.report.outline.StreamWords;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
@@ -248,8 +249,11 @@ public final class Summary {
                 Comparator.comparingLong(outage -> outage.untilNanos() - outage.fromNanos()));
         for (Outage outage : worst.shown()) {
             line(Rows.format(
-                    "    %s had no answer from %s to %s:",
-                    outage.load(), Rows.time(outage.fromNanos()), Rows.time(outage.untilNanos())));
+                    "    %s had no answer%s from %s to %s:",
+                    outage.load(),
+                    style.plain(outage.place()),
+                    Rows.time(outage.fromNanos()),
+                    Rows.time(outage.untilNanos())));
             if (outage.chain().isEmpty()) {
                 line("      the cause is unknown");
             }
@@ -258,6 +262,7 @@ public final class Summary {
             }
         }
         worst.rest("outages", "results.json").ifPresent(this::line);
+        LostQuorums.of(variant).ifPresent(text -> line("    " + style.plain(text)));
         int width = variant.course().series().stream()
                 .mapToInt(series -> series.label().length())
                 .reduce(16, Math::max);
@@ -407,9 +412,9 @@ public final class Summary {
     }
 
     private void notes(VariantResult variant) {
-        if (!variant.findings().notes().isEmpty()) {
+        if (!variant.findings().allNotes().isEmpty()) {
             block("NOTES");
-            variant.findings().notes().forEach(note -> line("    " + style.plain(note)));
+            variant.findings().allNotes().forEach(note -> line("    " + style.plain(note)));
         }
     }
 

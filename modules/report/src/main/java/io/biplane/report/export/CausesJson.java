@@ -21,6 +21,11 @@ public final class CausesJson {
             causes(json, outage.chain());
             json.writeNumberField("from_ns", outage.fromNanos());
             json.writeStringField("load", outage.load());
+            json.writeArrayFieldStart("ranges");
+            for (String range : outage.ranges()) {
+                json.writeString(range);
+            }
+            json.writeEndArray();
             json.writeNumberField("until_ns", outage.untilNanos());
             json.writeEndObject();
         }

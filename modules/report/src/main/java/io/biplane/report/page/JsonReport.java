@@ -97,7 +97,7 @@ public final class JsonReport implements ReportWriter {
         }
         json.writeEndArray();
         json.writeArrayFieldStart("notes");
-        for (String note : variant.findings().notes()) {
+        for (String note : variant.findings().allNotes()) {
             json.writeString(note);
         }
         json.writeEndArray();

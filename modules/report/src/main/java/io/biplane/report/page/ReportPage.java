@@ -136,6 +136,7 @@ final class ReportPage {
             variant.findings()
                     .notes()
                     .forEach(note -> html.element("p", " class=\"bad\"", note + where));
+            variant.findings().remarks().forEach(note -> html.element("p", "", note + where));
         }
     }
 

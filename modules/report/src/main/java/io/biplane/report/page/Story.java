@@ -455,6 +455,7 @@ final class Story {
     private String why(String load, Silence silence) {
         return variant.details().explanations().outages().stream()
                 .filter(outage -> outage.load().equals(load)
+                        && outage.ranges().isEmpty() == silence.ranges().isEmpty()
                         && outage.fromNanos() < silence.untilNanos()
                         && outage.untilNanos() > silence.fromNanos()
                         && !outage.chain().isEmpty())

@@ -23,7 +23,11 @@ public final class ClientOutages {
 
     /** The length of one in words. */
     public static String words(Silence silence) {
-        return String.format(Locale.ROOT, "no answer for %.1f s", silence.nanos() / 1e9);
+        return String.format(
+                Locale.ROOT,
+                "no answer%s for %.1f s",
+                silence.ranges().isEmpty() ? "" : " on some ranges",
+                silence.nanos() / 1e9);
     }
 
     private static List<RawSample> operations(

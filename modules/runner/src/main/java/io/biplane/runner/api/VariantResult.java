@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What one variant's run gave.
@@ -244,13 +245,15 @@ public record VariantResult(
      * @param measures every metric that a threshold could ask for by a word, over the whole run
      * @param notes sentences the run wants said: a step that never fired, how a refusal read
      * @param steps what each step of the timeline came to, in file order
+     * @param remarks notes that leave the verdict alone: default checks that could not decide
      */
     public record Findings(
             List<CheckResult> checks,
             List<ThresholdResult> thresholds,
             List<Measure> measures,
             List<String> notes,
-            List<StepOutcome> steps) {
+            List<StepOutcome> steps,
+            List<String> remarks) {
         /** Of a run of which nothing was expected. */
         public static final Findings NONE =
                 new Findings(List.of(), List.of(), List.of(), List.of(), List.of());
@@ -261,6 +264,22 @@ public record VariantResult(
             measures = List.copyOf(measures);
             notes = List.copyOf(notes);
             steps = List.copyOf(steps);
+            remarks = List.copyOf(remarks);
+        }
+
+        /** Without remarks. */
+        public Findings(
+                List<CheckResult> checks,
+                List<ThresholdResult> thresholds,
+                List<Measure> measures,
+                List<String> notes,
+                List<StepOutcome> steps) {
+            this(checks, thresholds, measures, notes, steps, List.of());
+        }
+
+        /** The notes, then the remarks. */
+        public List<String> allNotes() {
+            return Stream.concat(notes.stream(), remarks.stream()).toList();
         }
 
         /** Those of {@code faults} whose steps did not leave the cluster as it was. */

@@ -72,6 +72,20 @@ record Doubts(
                         : hasMetAllClients(outage))
                 .map(outage -> "the run ends amid an outage of "
                         + Measure.text(Metric.Unit.DURATION, outage.nanos()))
+                .findFirst()
+                .or(() -> ofRangeOutage(rest, isAlike));
+    }
+
+    /** @param rest of the window, until the load ends */
+    private Optional<String> ofRangeOutage(Samples.Window rest, DoublePredicate isAlike) {
+        if (samples.endsInRangeOutage(operation(), rest)) {
+            return Optional.of("the load ends amid an outage of a range");
+        }
+        return samples.rangeSilences(operation(), behind(window.fromNanos())).stream()
+                .filter(outage -> outage.isOutage() && outage.fromNanos() < rest.untilNanos())
+                .filter(outage -> outage.untilNanos() > endNanos && !isAlike.test(outage.nanos()))
+                .map(outage -> "the run ends amid an outage of a range of "
+                        + Measure.text(Metric.Unit.DURATION, outage.nanos()))
                 .findFirst();
     }
 

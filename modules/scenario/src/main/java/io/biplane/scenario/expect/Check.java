@@ -1,7 +1,10 @@
 package io.biplane.scenario.expect;
 
+import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.source.SourcePosition;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -14,6 +17,8 @@ import java.util.Optional;
  * @param demand what has to be found
  * @param variant {@code key=value} of the only variant it is about; empty for all
  * @param position where it was asked for; the {@code scenario} key when it is there by default
+ * @param isDefault whether a load has it because no check of the file names that load. If it cannot
+ *     decide, the verdict stays as it is, and writes that a failover loses do not break it.
  */
 public record Check(
         Kind kind,
@@ -21,10 +26,36 @@ public record Check(
         Optional<String> load,
         Demand demand,
         Optional<String> variant,
-        SourcePosition position) {
+        SourcePosition position,
+        boolean isDefault) {
     /** One that has to hold in every variant. */
     public Check(Kind kind, Optional<String> load, SourcePosition position) {
-        this(kind, Optional.empty(), load, Demand.HOLDS, Optional.empty(), position);
+        this(kind, Optional.empty(), load, Demand.HOLDS, Optional.empty(), position, false);
+    }
+
+    /** The safety checks of a load's workload, placed at the load's name. */
+    public static List<Check> defaultsOf(LoadSpec load) {
+        List<Kind> kinds = switch (load.workload()) {
+            case WorkloadSpec.Kv kv
+            when kv.queries().spanPercent() > 0 ->
+                List.of(Kind.NO_LOST_WRITES, Kind.LINEARIZABLE, Kind.SPAN_COUNTS);
+            case WorkloadSpec.Kv _ -> List.of(Kind.NO_LOST_WRITES, Kind.LINEARIZABLE);
+            case WorkloadSpec.Bank _ -> List.of(Kind.BANK_TOTAL, Kind.NO_LOST_WRITES);
+            case WorkloadSpec.Records _ -> List.of(Kind.ROWS_CONSISTENT);
+            case WorkloadSpec.Append _ -> List.of(Kind.SERIALIZABLE, Kind.LINEARIZABLE);
+            // Only its author knows what the operations of any other workload mean.
+            default -> List.of();
+        };
+        return kinds.stream()
+                .map(kind -> new Check(
+                        kind,
+                        Optional.empty(),
+                        Optional.of(load.name()),
+                        Demand.HOLDS,
+                        Optional.empty(),
+                        load.position(),
+                        true))
+                .toList();
     }
 
     /** What has to be found of a property. */

@@ -8,7 +8,7 @@ import java.util.List;
  * All expectations of one scenario, in file order.
  *
  * @param always the three invariants of {@link Check.Kind} first, whether written or not, then
- *     those the file adds
+ *     those the file adds, then the default checks of loads
  * @param sometimes things of which each must have happened at least once, else the run was vacuous
  *     and fails
  * @param thresholds bounds on metrics

@@ -30,7 +30,7 @@ public enum LoadMetric {
             "99th percentile of service time, from when the operation was sent"),
     UNAVAILABLE(
             Metric.Unit.DURATION,
-            "longest interval in which operations were due and none ended ok"),
+            "longest time from an operation that fails or waits until the next success on the same range"),
     AVAILABILITY(Metric.Unit.PERCENT, "share of operations that ended ok");
 
     private final Metric.Unit unit;

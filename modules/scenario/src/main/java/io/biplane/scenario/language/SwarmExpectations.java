@@ -2,9 +2,12 @@ package io.biplane.scenario.language;
 
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.language.grammar.ExpectShape;
+import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.language.types.Measures;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +32,19 @@ final class SwarmExpectations {
     }
 
     static Tree withoutAsWritten(Tree file) {
-        return changed(file, SwarmExpectations::rest);
+        Tree rest = changed(file, SwarmExpectations::rest);
+        // A default check must not take the place of one that holds only as written.
+        for (Tree written : items(file.at(EXPECT, AS_WRITTEN, ALWAYS))) {
+            Optional<String> load =
+                    Measures.CHECK.read(written, new ReadContext(0)).flatMap(Check::load);
+            if (load.isPresent()) {
+                List<String> keys = List.of(
+                        ScenarioKeys.LOAD.name(), load.get(), LoadKeys.DEFAULT_CHECKS.name());
+                Tree off = new Tree.Scalar("false", true, written.position());
+                rest = Overlay.set(rest, keys, off, _ -> false).orElse(rest);
+            }
+        }
+        return rest;
     }
 
     /** A seed need not see what has to happen sometimes; all seeds together have to. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param clients connections; client names are {@code <load>-1} and up
  * @param arrivals when operations are due
  * @param timeoutNanos after which a client gives an operation up as unknown
+ * @param hasDefaultChecks whether it gets its workload's safety checks if no check names it
  * @param position of the name
  */
 public record LoadSpec(
@@ -25,4 +26,5 @@ public record LoadSpec(
         int clients,
         Arrivals arrivals,
         long timeoutNanos,
+        boolean hasDefaultChecks,
         SourcePosition position) {}

@@ -46,7 +46,8 @@ final class Expected {
         return switch (failure.kind()) {
             case CHECK ->
                 expectations.always().stream()
-                        .anyMatch(check -> check.label().equals(failure.name()));
+                        .anyMatch(check ->
+                                !check.isDefault() && check.label().equals(failure.name()));
             case THRESHOLD ->
                 expectations.thresholds().stream()
                         .anyMatch(threshold -> threshold.text().equals(failure.name()));

@@ -293,9 +293,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     }
 
     private void start(SessionProtocol.Statement statement) {
-        if (services().isTracing()) {
-            latest = Optional.of(new StatementId(client.name(), statement.requestId()));
-        }
+        latest = Optional.of(new StatementId(client.name(), statement.requestId()));
         reached(SqlStage.EXECUTE, statement);
         boolean isPart = StatementLog.isPart(statement);
         services().charge(isPart ? 0 : setup.costs().statementNanos());

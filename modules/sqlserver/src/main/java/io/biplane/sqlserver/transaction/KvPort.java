@@ -42,7 +42,9 @@ import java.util.function.Supplier;
  * {@link #onAnswer}.
  */
 public final class KvPort implements KvConnection {
-    private static final String UNAVAILABLE = "replica unavailable: ";
+    /** How the message begins when a range has refused a batch because it is unavailable. */
+    public static final String UNAVAILABLE = "replica unavailable: ";
+
     private static final String GC_THRESHOLD = " must be after replica GC threshold ";
 
     private final Setup setup;

@@ -1,5 +1,6 @@
 package io.biplane.testbed.client;
 
+import io.biplane.testbed.detail.RangeUse;
 import io.biplane.testbed.history.History;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.history.HistoryEvent.Type;
@@ -22,6 +23,7 @@ final class HistoryRecorder implements OperationRecorder {
     private final Map<String, Integer> invokedLines = new TreeMap<>();
 
     private final OperationListener listener;
+    private final RangeWaits ranges;
     /** Node each client last sent to. */
     private final Map<String, String> nodeByClient = new TreeMap<>();
 
@@ -37,7 +39,12 @@ final class HistoryRecorder implements OperationRecorder {
 
     private boolean isClosed;
 
-    HistoryRecorder(History history, Map<String, Load> loads, OperationListener listener) {
+    HistoryRecorder(
+            History history,
+            Map<String, Load> loads,
+            OperationListener listener,
+            RangeWaits ranges) {
+        this.ranges = ranges;
         this.listener = listener;
         this.history = history;
         this.loads = loads;
@@ -72,6 +79,19 @@ final class HistoryRecorder implements OperationRecorder {
         return clientsOf(load).flatMap(Client::uncounted);
     }
 
+    /** Adds what the clients of a load wait for to its samples, as unanswered now. */
+    void addWaiting(Samples samples, long nowNanos) {
+        clientsOf(samples.load())
+                .forEach(client -> client.uncounted()
+                        .forEach(pending -> sample(
+                                samples,
+                                client.config(),
+                                nowNanos,
+                                pending,
+                                Samples.Outcome.UNANSWERED,
+                                "")));
+    }
+
     /** Of each client of a load. */
     Stream<Connection> connections(String load) {
         return clientsOf(load).map(Client::connection);
@@ -92,6 +112,7 @@ final class HistoryRecorder implements OperationRecorder {
     public void invoked(ClientConfig client, String node, long atNanos, Pending pending) {
         history.append(invocation(client, node, pending));
         invokedLines.put(client.name(), history.events().size());
+        ranges.begins(client.name());
         listener.begins(client, pending);
     }
 
@@ -164,7 +185,8 @@ final class HistoryRecorder implements OperationRecorder {
             Pending pending,
             Samples.Outcome outcome,
             String error) {
-        sample(client, atNanos, pending, outcome);
+        Samples samples = loads.get(client.load().name()).samples();
+        RangeUse used = sample(samples, client, atNanos, pending, outcome, error);
         if (outcome != Samples.Outcome.OK) {
             loads.get(client.load().name()).errors().add(error, pending.dueAtNanos());
         }
@@ -172,21 +194,27 @@ final class HistoryRecorder implements OperationRecorder {
         String told = outcome == Samples.Outcome.UNANSWERED ? "" : error;
         OperationListener.Entry entry = pending.wasSent()
                 ? new OperationListener.Entry(
-                        invokedLines.get(client.name()), history.events().size(), told)
-                : new OperationListener.Entry(0, 0, told);
+                        invokedLines.get(client.name()), history.events().size(), told, used)
+                : new OperationListener.Entry(0, 0, told, used);
         listener.ended(client, pending, atNanos, outcome, entry);
     }
 
-    private void sample(
-            ClientConfig client, long atNanos, Pending pending, Samples.Outcome outcome) {
-        loads.get(client.load().name())
-                .samples()
-                .add(
-                        pending.operation().f(),
-                        pending.dueAtNanos(),
-                        pending.firstSentAtNanos(),
-                        atNanos,
-                        outcome);
+    private RangeUse sample(
+            Samples samples,
+            ClientConfig client,
+            long atNanos,
+            Pending pending,
+            Samples.Outcome outcome,
+            String error) {
+        RangeUse used = ranges.of(client, pending, atNanos, outcome, error);
+        samples.add(
+                pending.operation().f(),
+                pending.dueAtNanos(),
+                pending.firstSentAtNanos(),
+                atNanos,
+                outcome,
+                used);
+        return used;
     }
 
     @Override

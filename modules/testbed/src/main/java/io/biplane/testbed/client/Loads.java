@@ -107,9 +107,11 @@ public final class Loads {
             LoadBalancer.Rules balancing,
             Predicate<SimCluster> isSecure,
             OperationListener listener) {
-        this.recorder = new HistoryRecorder(history, loads, listener);
+        RangeWaits ranges = new RangeWaits(clusters);
+        this.recorder = new HistoryRecorder(history, loads, listener, ranges);
         this.clusters = clusters;
         this.simulation = clusters.all().get(0).simulation();
+        simulation.trace().onStage(ranges);
         this.link = link;
         this.isSecure = isSecure;
         for (SimCluster cluster : clusters.all()) {
@@ -408,14 +410,7 @@ public final class Loads {
      */
     public Samples samplesWithWaiting(String load) {
         Samples all = load(load).samples().copy();
-        long now = simulation.nowNanos() - zeroNanos;
-        recorder.waiting(load)
-                .forEach(pending -> all.add(
-                        pending.operation().f(),
-                        pending.dueAtNanos(),
-                        pending.firstSentAtNanos(),
-                        now,
-                        Samples.Outcome.UNANSWERED));
+        recorder.addWaiting(all, simulation.nowNanos() - zeroNanos);
         return all;
     }
 

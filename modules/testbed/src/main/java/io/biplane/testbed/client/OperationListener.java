@@ -1,5 +1,6 @@
 package io.biplane.testbed.client;
 
+import io.biplane.testbed.detail.RangeUse;
 import io.biplane.testbed.measure.Samples;
 
 /**
@@ -22,13 +23,14 @@ public interface OperationListener {
             Entry entry) {}
 
     /**
-     * What the history says of an operation.
+     * What was recorded of an operation.
      *
      * @param invokedLine counted from 1; 0 when it was never sent
      * @param endedLine counted from 1; 0 when nobody answered yet
      * @param error what the client was told; empty when it went well, or nobody told it anything
+     * @param ranges which it used
      */
-    record Entry(int invokedLine, int endedLine, String error) {}
+    record Entry(int invokedLine, int endedLine, String error, RangeUse ranges) {}
 
     /** A listener that calls this one, and then the other. */
     default OperationListener andThen(OperationListener other) {

@@ -8,9 +8,21 @@ package io.biplane.testbed.detail;
  * @param dueAtNanos when it was due
  * @param responseNanos from then until its end
  * @param ending how it ended
+ * @param ranges which it used
  */
 public record RawSample(
-        String load, String operation, long dueAtNanos, long responseNanos, Ending ending) {
+        String load,
+        String operation,
+        long dueAtNanos,
+        long responseNanos,
+        Ending ending,
+        RangeUse ranges) {
+    /** One that reached no range. */
+    public RawSample(
+            String load, String operation, long dueAtNanos, long responseNanos, Ending ending) {
+        this(load, operation, dueAtNanos, responseNanos, ending, RangeUse.NONE);
+    }
+
     /** How an operation ended, as its client knows; Jepsen's words. */
     public enum Ending {
         OK,

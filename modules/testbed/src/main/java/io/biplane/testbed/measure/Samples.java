@@ -1,5 +1,7 @@
 package io.biplane.testbed.measure;
 
+import io.biplane.testbed.detail.RangeUse;
+import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 
@@ -11,10 +13,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/**
- * All operations of one load. Columns of primitives, in order of completion; four hundred thousand
- * operations take about 12 MB.
- */
+/** All operations of one load. Columns, in order of completion. */
 public final class Samples {
     /** How an operation ended, as the client knows. */
     public enum Outcome {
@@ -34,6 +33,15 @@ public final class Samples {
         boolean isTimed() {
             return this != FAILED;
         }
+
+        /** The same in a history's terms. */
+        public RawSample.Ending ending() {
+            return switch (this) {
+                case OK -> RawSample.Ending.OK;
+                case FAILED -> RawSample.Ending.FAIL;
+                case UNKNOWN, UNANSWERED -> RawSample.Ending.INFO;
+            };
+        }
     }
 
     private static final Outcome[] OUTCOMES = Outcome.values();
@@ -52,6 +60,7 @@ public final class Samples {
     private long[] sentAtNanos = new long[1024];
     private long[] doneAtNanos = new long[1024];
     private int[] kinds = new int[1024];
+    private RangeUse[] ranges = new RangeUse[1024];
     private int count;
     /** Samples by operation that did not end ok. */
     private long[] errors = new long[4];
@@ -90,18 +99,30 @@ public final class Samples {
         return operations.stream().sorted().toList();
     }
 
+    /** Adds an operation that reached no range. */
+    public void add(String operation, long dueAt, long sentAt, long doneAt, Outcome outcome) {
+        add(operation, dueAt, sentAt, doneAt, outcome, RangeUse.NONE);
+    }
+
     /**
      * Adds an operation that is over. Times since the run's zero.
      *
      * @param sentAt negative when it was never sent
      */
-    public void add(String operation, long dueAt, long sentAt, long doneAt, Outcome outcome) {
+    public void add(
+            String operation,
+            long dueAt,
+            long sentAt,
+            long doneAt,
+            Outcome outcome,
+            RangeUse used) {
         if (count == kinds.length) {
             grow();
         }
         dueAtNanos[count] = dueAt;
         sentAtNanos[count] = sentAt;
         doneAtNanos[count] = doneAt;
+        ranges[count] = used;
         int index = indexOf(operation);
         kinds[count] = index * OUTCOMES.length + outcome.ordinal();
         if (outcome != Outcome.OK) {
@@ -118,6 +139,7 @@ public final class Samples {
         copy.sentAtNanos = sentAtNanos.clone();
         copy.doneAtNanos = doneAtNanos.clone();
         copy.kinds = kinds.clone();
+        copy.ranges = ranges.clone();
         copy.count = count;
         copy.errors = errors.clone();
         copy.calms = calms;
@@ -185,7 +207,8 @@ public final class Samples {
                         dueAtNanos[i],
                         sentAtNanos[i],
                         doneAtNanos[i],
-                        outcome);
+                        outcome,
+                        ranges[i]);
             }
         }
         rest.calms = calms;
@@ -274,8 +297,9 @@ public final class Samples {
 
     /**
      * The longest stretch, of the time a window spans, in which operations of a kind waited or
-     * failed and none ended ok; and where it began. An empty name means all operations. An outage
-     * of a closed load is one of each kind, though all its clients may wait for another.
+     * failed and none ended ok, on one range or at all; and where it began. An empty name means all
+     * operations. An outage of a closed load is one of each kind, though all its clients may wait
+     * for another.
      */
     public Gap longestGap(String operation, Window window) {
         Gap longest = new Gap(0, window.fromNanos());
@@ -290,10 +314,39 @@ public final class Samples {
     /** The stretches of which {@link #longestGap} is the longest. */
     public List<Silences.Silence> gaps(String operation, Window window) {
         List<Silences.Silence> all = new ArrayList<>(silences(operation, window));
+        all.addAll(rangeSilences(operation, window));
         if (isClosed && operations.contains(operation)) {
-            silences("", window).stream().filter(Silences.Silence::isOutage).forEach(all::add);
+            gaps("", window).stream().filter(Silences.Silence::isOutage).forEach(all::add);
         }
         return all;
+    }
+
+    /** The {@linkplain RangeSilences#outages outages} of all operations. */
+    public List<Silences.Silence> outages(Window window) {
+        return RangeSilences.outages(gaps("", window));
+    }
+
+    /** The stretches in which operations of a kind waited or failed on a range; range by range. */
+    public List<Silences.Silence> rangeSilences(String operation, Window window) {
+        int wanted = wanted(operation);
+        RangeSilences silences = new RangeSilences(
+                window.fromNanos(), Math.min(window.untilNanos(), lastKnownNanos()));
+        for (int i = count - 1; i >= 0; i--) {
+            if (isMeant(wanted, i)) {
+                silences.operation(ranges[i], doneAtNanos[i], outcome(i) == Outcome.OK);
+            }
+        }
+        return silences.found();
+    }
+
+    /** Whether an outage of a range lasts into a window's last second, and no success ends it. */
+    public boolean endsInRangeOutage(String operation, Window window) {
+        return rangeSilences(operation, window).stream()
+                .filter(silence -> silence.isOutage()
+                        && window.untilNanos() - silence.untilNanos() < Silences.OUTAGE_NANOS_MIN)
+                .anyMatch(outage -> IntStream.range(0, count)
+                        .noneMatch(i -> doneAtNanos[i] >= outage.untilNanos()
+                                && ranges[i].served().containsAll(outage.ranges())));
     }
 
     /**
@@ -372,7 +425,7 @@ public final class Samples {
         return outcome(sample) == Outcome.UNANSWERED && doneAtNanos[sample] >= endNanos;
     }
 
-    /** All such stretches, however short, in order of time. */
+    /** The stretches in which no operation of a kind ended ok on any range, in order of time. */
     public List<Silences.Silence> silences(String operation, Window window) {
         int wanted = wanted(operation);
         Silences silences =
@@ -510,6 +563,19 @@ public final class Samples {
         }
     }
 
+    /** Every sample, in order of completion. */
+    public List<RawSample> raw() {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new RawSample(
+                        load,
+                        operations.get(kinds[i] / OUTCOMES.length),
+                        dueAtNanos[i],
+                        doneAtNanos[i] - dueAtNanos[i],
+                        outcome(i).ending(),
+                        ranges[i]))
+                .toList();
+    }
+
     /** Sees one sample. */
     @FunctionalInterface
     public interface Visitor {
@@ -540,5 +606,6 @@ public final class Samples {
         sentAtNanos = Arrays.copyOf(sentAtNanos, size);
         doneAtNanos = Arrays.copyOf(doneAtNanos, size);
         kinds = Arrays.copyOf(kinds, size);
+        ranges = Arrays.copyOf(ranges, size);
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Finds the stretches in which clients waited or were refused, and none got what it asked for. One
@@ -57,8 +58,21 @@ public final class Silences {
         }
     }
 
-    /** A stretch without a successful answer. */
-    public record Silence(long fromNanos, long untilNanos) {
+    /**
+     * A stretch without a successful answer.
+     *
+     * @param ranges on which there was none; empty for the whole load
+     */
+    public record Silence(long fromNanos, long untilNanos, List<String> ranges) {
+        public Silence {
+            ranges = List.copyOf(ranges);
+        }
+
+        /** One of a whole load. */
+        public Silence(long fromNanos, long untilNanos) {
+            this(fromNanos, untilNanos, List.of());
+        }
+
         /** Its length. */
         public long nanos() {
             return untilNanos - fromNanos;
@@ -78,21 +92,24 @@ public final class Silences {
         }
     }
 
-    /** Those of at least a second, which are told as outages; in order of time. */
+    /** The {@linkplain RangeSilences#outages outages} of the operations given. */
     public static List<Silence> outages(List<RawSample> operations, long endNanos) {
-        return of(operations, endNanos).stream().filter(Silence::isOutage).toList();
+        return RangeSilences.outages(of(operations, endNanos));
     }
 
-    /** All stretches of the operations given, however short, from the run's zero until its end. */
+    /** All stretches of the operations given and of their ranges, however short, over a run. */
     public static List<Silence> of(List<RawSample> operations, long endNanos) {
         Silences silences = new Silences(0, endNanos);
+        RangeSilences ofRanges = new RangeSilences(0, endNanos);
         operations.stream()
                 .sorted(Comparator.comparingLong(RawSample::doneAtNanos).reversed())
-                .forEach(sample -> silences.operation(
-                        sample.dueAtNanos(),
-                        sample.doneAtNanos(),
-                        sample.ending() == RawSample.Ending.OK));
-        return silences.found();
+                .forEach(sample -> {
+                    boolean isAnswer = sample.ending() == RawSample.Ending.OK;
+                    silences.operation(sample.dueAtNanos(), sample.doneAtNanos(), isAnswer);
+                    ofRanges.operation(sample.ranges(), sample.doneAtNanos(), isAnswer);
+                });
+        return Stream.concat(silences.found().stream(), ofRanges.found().stream())
+                .toList();
     }
 
     /** Takes an operation that ended when the last one given did, or earlier. */

@@ -89,6 +89,12 @@ final class ExpectBinder {
                     .orElse(new Check(kind, Optional.empty(), title)));
         }
         written.stream().filter(check -> !always.contains(check.kind())).forEach(checks::add);
+        // A check for one variant also says that the others are not to have it.
+        known.loads().stream()
+                .filter(LoadSpec::hasDefaultChecks)
+                .filter(load -> expected.always().stream()
+                        .noneMatch(check -> check.load().equals(Optional.of(load.name()))))
+                .forEach(load -> checks.addAll(Check.defaultsOf(load)));
         written.forEach(this::checkLoad);
         // What a flag leaves no variant for is still to be spelled right.
         expected.always().stream()

@@ -59,6 +59,7 @@ final class LoadBinder {
                 fields.value(LoadKeys.CLIENTS),
                 arrivals(fields, until),
                 fields.value(LoadKeys.TIMEOUT),
+                fields.value(LoadKeys.DEFAULT_CHECKS),
                 entry.position()));
     }
 

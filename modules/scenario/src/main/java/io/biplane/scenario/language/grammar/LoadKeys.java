@@ -95,6 +95,13 @@ public final class LoadKeys {
                     + " this key. Clients without a listed operation do not connect. 'biplane"
                     + " shrink' writes this key.");
 
+    public static final SchemaKey<Boolean> DEFAULT_CHECKS = defaulted(
+            "default_checks",
+            Names.BOOLEAN,
+            "true",
+            "Whether the load gets the safety checks of its workload if no check under expect"
+                    + " names it. Turn them off if a step changes the load's rows on purpose.");
+
     /** One load. */
     public static final SectionShape LOAD = SectionShape.of(
             "load",
@@ -107,7 +114,7 @@ public final class LoadKeys {
         List<SchemaKey<?>> keys = new ArrayList<>(
                 List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, REGION, CLIENTS, MODEL, RATE));
         keys.addAll(WorkloadKeys.ALL);
-        keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT));
+        keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT, DEFAULT_CHECKS));
         return keys.toArray(SchemaKey<?>[]::new);
     }
 }

@@ -127,7 +127,7 @@ public final class Measures {
                 .findFirst()
                 .orElseThrow();
         return new Check(
-                kind, ownClass, load, demand, Optional.ofNullable(call.group(4)), position);
+                kind, ownClass, load, demand, Optional.ofNullable(call.group(4)), position, false);
     }
 
     private static Coverage coverage(String text, SourcePosition position) throws BadValue {
