@@ -144,7 +144,7 @@ final class SimDispatcher extends Dispatcher {
                 && mailbox.canBeScheduledForExecution(hasMessageHint, hasSystemMessageHint)
                 && !process.holdsActor(mailbox)
                 && mailbox.setAsScheduled()) {
-            loop.ready(process, mailbox);
+            process.schedule(mailbox);
             return true;
         }
         return false;

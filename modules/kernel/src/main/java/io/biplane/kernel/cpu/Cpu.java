@@ -87,6 +87,8 @@ public final class Cpu {
     private long overtakingNanos;
     /** The task that runs; null between tasks. */
     private Runnable running;
+    /** Whether the running task is to run again once its work is done. */
+    private boolean isRunningWanted;
     /** Whose the running task is; null for the machine's own. */
     private CpuAccount runningAccount;
 
@@ -365,6 +367,18 @@ public final class Cpu {
     }
 
     /**
+     * Whether a mailbox that has mail is at work already. Then this CPU makes it ready when that
+     * work is done, and the caller must not.
+     */
+    public boolean defers(Runnable mailbox) {
+        if (mailbox == running && chargedNanos > 0 && !booting) {
+            isRunningWanted = true;
+            return true;
+        }
+        return waitsForItself(mailbox);
+    }
+
+    /**
      * Whether this very task, which is an actor's mailbox, occupies a core: then it is run again
      * once that work is done.
      */
@@ -418,12 +432,17 @@ public final class Cpu {
     private void settle(LoopProcess process, Runnable task, Outbox outbox) {
         long workNanos = chargedNanos;
         long busyNanos = taskElapsedNanos();
+        boolean isWanted = isRunningWanted;
         chargedNanos = 0;
+        isRunningWanted = false;
         if (!process.isAlive()) {
             busyTotalNanos += busyNanos;
             return;
         }
         if (busyNanos == 0) {
+            if (isWanted) {
+                loop.ready(process, task);
+            }
             if (outbox != null) {
                 release(process, outbox);
             }
@@ -433,6 +452,7 @@ public final class Cpu {
         plain = false;
         occupy(1);
         Completion completion = new Completion(process, task, outbox);
+        completion.wantedSinceNanos = isWanted ? loop.nowNanos() : -1;
         inProgress.add(completion);
         completion.beginTimeSlice(workNanos);
     }
@@ -610,6 +630,7 @@ public final class Cpu {
         overtakingNanos = 0;
         booting = false;
         chargedNanos = 0;
+        isRunningWanted = false;
         pausedAtNanos = -1;
         plain = !modelled;
         faults.endAll(HostFault.Pause.class);

@@ -196,9 +196,10 @@ public final class SimDisk {
         }
     }
 
+    /** No task is ready when the device's event fires, so this one needs no step of its own. */
     private void tell(LoopProcess process, Runnable told) {
         if (process.isAlive()) {
-            loop.ready(process, told);
+            process.run(told);
         }
     }
 

@@ -73,6 +73,11 @@ public abstract class LoopProcess {
         return false;
     }
 
+    /** Makes a mailbox ready, at once or when its actor's current work is done. */
+    public void schedule(Mailbox mailbox) {
+        loop.ready(this, mailbox);
+    }
+
     /**
      * Takes a task of this process in hand: runs it with {@link EventLoop#runTask}, now or when a
      * core is free.

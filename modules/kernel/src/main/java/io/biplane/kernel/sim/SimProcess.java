@@ -67,6 +67,13 @@ final class SimProcess extends Peer implements HostServices {
     }
 
     @Override
+    public void schedule(Mailbox mailbox) {
+        if (!cpu.defers(mailbox)) {
+            loop.ready(this, mailbox);
+        }
+    }
+
+    @Override
     public long taskNowNanos() {
         return loop.nowNanos() + (loop.running() == this ? cpu.taskElapsedNanos() : 0);
     }

@@ -446,6 +446,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         long id = await(request, tenant.isSystem() ? 2 : 1);
         if (tenant.isSystem()) {
             setup.watch().tell(new ControlWatch.Refresh(id, controlRead));
+        } else {
+            setup.watch().tell(ControlWatch.Wake.INSTANCE);
         }
         tellServers(new VirtualClusters.Refresh(id, tenant, rowsRead), id);
     }

@@ -1,5 +1,6 @@
 package io.biplane.node.supervisor;
 
+import io.biplane.sqlserver.control.PollPace;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -23,15 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps a node's copy of the system virtual cluster's rows fresh: reads them each second, and at
- * once when told that they have changed. A read that fails changes nothing: what was known goes on
+ * Keeps a node's copy of the system virtual cluster's rows fresh: reads them at the pace of
+ * {@link PollPace}, and at once when told that they have changed. A read that fails changes nothing: what was known goes on
  * to count, which is why data planes outlive an outage of the control plane. Its state: who waits
  * for the next read.
  */
 final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
-    /** Our choice until rangefeeds tell at once. */
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
-
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
     private final TimerScheduler<Command> timers;
@@ -42,6 +40,8 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
     /** Whether a read of the system's rows is under way; there is one at a time. */
     private boolean isReading;
 
+    private final PollPace pace = new PollPace();
+
     sealed interface Command {}
 
     /** Read now; answered when a read that began after this is in. */
@@ -51,6 +51,12 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
     /** The rows have been read after the request of that number. */
     @TraceName("control-watch.refreshed")
     record Refreshed(long id) {}
+
+    /** A virtual cluster's rows have changed, and its span configs may follow. */
+    @TraceName("control-watch.wake")
+    enum Wake implements Command {
+        INSTANCE
+    }
 
     @TraceName("control-watch.answered")
     private record Answered(BatchAnswer answer) implements Command {}
@@ -73,9 +79,9 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
         this.listener = listener;
         this.kv = new KvPort(setup, context.messageAdapter(BatchAnswer.class, Answered::new));
         long firstNanos = HostServices.of(context.getSystem())
-                .firstRoundNanos("control-watch", INTERVAL.toNanos());
+                .firstRoundNanos("control-watch", PollPace.TICK.toNanos());
         timers.startTimerWithFixedDelay(
-                Timer.REGULAR, Timer.REGULAR, Duration.ofNanos(firstNanos), INTERVAL);
+                Timer.REGULAR, Timer.REGULAR, Duration.ofNanos(firstNanos), PollPace.TICK);
     }
 
     /** @param listener told what each read found */
@@ -93,7 +99,9 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
         return ReceiveByClass.<Command>builder()
                 .onMessage(Refresh.class, this::onRefresh)
                 .onMessage(Answered.class, this::onAnswered)
-                .onMessage(Timer.class, timer -> onTimer())
+                .onMessageEquals(Wake.INSTANCE, this::onWake)
+                .onMessageEquals(Timer.REGULAR, this::onTick)
+                .onMessageEquals(Timer.RETRY, this::readUnlessReading)
                 .build();
     }
 
@@ -108,6 +116,9 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
 
     private void onRead(BatchReply reply, List<Refresh> served) {
         isReading = false;
+        if (!(reply instanceof BatchReply.Ok)) {
+            pace.wake();
+        }
         if (reply instanceof BatchReply.Ok ok) {
             ControlState state = ControlRows.system(ok.responses());
             listener.tell(state);
@@ -130,7 +141,20 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
 
     private Behavior<Command> onRefresh(Refresh refresh) {
         waiting.add(refresh);
-        return onTimer();
+        pace.wake();
+        return readUnlessReading();
+    }
+
+    private Behavior<Command> onWake() {
+        pace.wake();
+        return this;
+    }
+
+    private Behavior<Command> onTick() {
+        if (isReading) {
+            pace.wake(); // the range is slow or unavailable
+        }
+        return pace.tick() ? readUnlessReading() : this;
     }
 
     private Behavior<Command> onAnswered(Answered answered) {
@@ -138,7 +162,7 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
         return this;
     }
 
-    private Behavior<Command> onTimer() {
+    private Behavior<Command> readUnlessReading() {
         if (!isReading) {
             read();
         }

@@ -255,13 +255,14 @@ final class Fortification {
     void onFortify(Fortify m, long nowNanos) {
         s.replication.followSender(m.from(), nowNanos);
         long epoch = isOn() ? s.support.epochSupporting(m.from()) : 0;
-        if (epoch != s.supportedEpoch || !s.supportedLeader.is(m.from())) {
+        ReplicaId supported = epoch == 0 ? ReplicaId.NONE : m.from();
+        if (epoch != s.supportedEpoch || !s.supportedLeader.is(supported)) {
             if (epoch != 0) {
                 // The answer to the same promise, which has ended since, may wait for a write that
                 // has none: it would tell of this one before that is durable.
                 s.outbox.withdraw(new FortifyReply(s.self, m.from(), s.term, epoch));
             }
-            s.supportedLeader = epoch == 0 ? ReplicaId.NONE : m.from();
+            s.supportedLeader = supported;
             s.supportedEpoch = epoch;
             s.hardStateDirty = true;
         }

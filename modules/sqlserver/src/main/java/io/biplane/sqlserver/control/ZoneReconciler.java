@@ -76,6 +76,10 @@ public final class ZoneReconciler {
                 .onComplete(outcome -> {
                     isRunning = false;
                     reconciled = outcome instanceof Promise.Success<?> ? inputs : Optional.empty();
+                    if (outcome instanceof Promise.Success<Boolean> wrote && wrote.value()) {
+                        // Idle nodes poll the records less often until they are notified.
+                        context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE);
+                    }
                 });
     }
 
@@ -95,6 +99,7 @@ public final class ZoneReconciler {
      * ones.
      *
      * @param wanted is called after the read; by the first key that each record applies to
+     * @return whether any record has changed
      */
     public static Promise<Boolean> reconcile(
             KvTransaction transaction,
@@ -105,23 +110,25 @@ public final class ZoneReconciler {
                         SpanConfigKeys.records(ZoneTree.span(tenant)),
                         new ArrayList<>())
                 .flatMap(
-                        stored -> wanted.get().then(records -> write(transaction, stored, records)))
-                .map(written -> true);
+                        stored -> wanted.get().map(records -> write(transaction, stored, records)));
     }
 
-    private static void write(
+    private static boolean write(
             KvTransaction transaction,
             List<ScanPage.Pair> stored,
             SortedMap<Key, ZoneConfig> wanted) {
         TreeMap<Key, ZoneConfig> missing = new TreeMap<>(wanted);
+        boolean deletes = false;
         for (ScanPage.Pair record : stored) {
             Key start = SpanConfigKeys.start(record.key());
             missing.remove(start, ZoneConfig.read(record.value()));
             if (!wanted.containsKey(start)) {
                 transaction.delete(record.key());
+                deletes = true;
             }
         }
         missing.forEach(
                 (start, config) -> transaction.put(SpanConfigKeys.record(start), config.bytes()));
+        return deletes || !missing.isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.sqlserver.control.PollPace;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
@@ -31,7 +32,8 @@ final class InstancesPoll {
     /** Whether a poll has shown an entry. Until then the scan needs no bound by time. */
     private boolean hasQueue;
 
-    record Rows(SortedMap<NodeId, InstanceRecord> instances, List<JobQueue.Entry> due) {
+    /** @param hasWorkSoon whether a job or schedule may need a server within the lookahead */
+    record Rows(SortedMap<NodeId, InstanceRecord> instances, List<JobQueue.Entry> due, boolean hasWorkSoon) {
         /** The due entries of one kind. */
         <T extends JobQueue.Entry> List<T> due(Class<T> kind) {
             return due.stream().filter(kind::isInstance).map(kind::cast).toList();
@@ -44,7 +46,7 @@ final class InstancesPoll {
 
     KvRequest request(long nowNanos) {
         Key start = hasQueue
-                ? JobQueue.dueBy(tenant, nowNanos)
+                ? JobQueue.dueBy(tenant, nowNanos + PollPace.LOOKAHEAD.toNanos())
                 : JobQueue.span(tenant).start();
         return new KvRequest.Scan(
                 new Span(start, SystemTables.sqlInstances(tenant).end()), ROWS_MAX, true);
@@ -64,7 +66,25 @@ final class InstancesPoll {
                 due.add(new JobQueue(tenant).read(row.key(), row.value()));
             }
         }
+        long soonNanos = nowNanos + PollPace.LOOKAHEAD.toNanos();
+        boolean hasWorkSoon = false;
+        for (JobQueue.Entry entry : due) {
+            hasWorkSoon |= entry.dueAtNanos() <= soonNanos
+                    && (entry.dueAtNanos() > nowNanos || !isClaimedAt(soonNanos, entry, instances));
+        }
         due.removeIf(entry -> entry.dueAtNanos() > nowNanos);
-        return new Rows(instances, due);
+        return new Rows(instances, due, hasWorkSoon);
+    }
+
+    /** Whether the entry is a job that has been started by a server whose row lasts until then. */
+    private static boolean isClaimedAt(
+            long atNanos, JobQueue.Entry entry, SortedMap<NodeId, InstanceRecord> instances) {
+        return entry instanceof JobQueue.JobEntry job
+                && job.claim().run() > 0
+                && job.claim()
+                        .coordinator()
+                        .map(instances::get)
+                        .filter(instance -> instance.expiresAtNanos() > atNanos)
+                        .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.sqlserver.control.PollPace;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -62,10 +63,6 @@ import java.util.Optional;
  * and where its drain stands; {@link ServerState} holds the first.
  */
 public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Command> {
-    /**
-     * How often own rows are read again. Our choice: rangefeeds, which tell at once, come later.
-     */
-    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     /** How soon a failed read of own rows is tried again. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     /**
@@ -98,6 +95,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final ServerDrainer drainer;
     private final ClientSessions sessions;
     private final ReadQueue<TenantServerProtocol.Refresh> reads = new ReadQueue<>();
+    private final PollPace pace = new PollPace();
 
     /**
      * What outlasts a server.
@@ -266,6 +264,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             int ownCount = requests.size();
             SessionUsers.Poll users = sessions.pollUsers();
             requests.addAll(users.requests());
+            if (isReader || requests.size() > ownCount) {
+                pace.wake(); // nobody announces a new reader time or password
+            }
             kv.send(requests).then(reply -> {
                 if (reply instanceof BatchReply.Ok ok) {
                     users.onRead(ok.responses().subList(ownCount, requests.size()));
@@ -300,6 +301,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         .measured(new VersionRead(state.tenant(), state.name(), state.version()));
             }
             registry.peers().instances(rows.instances());
+            if (polled.hasWorkSoon() || leases.held().isEmpty()) {
+                pace.wake();
+            }
             onRowsRead(waiters);
             if (!state.isStarting() && !state.isLeaving()) {
                 zones.onPoll(
@@ -313,6 +317,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             }
         } else {
             reads.onFailure();
+            pace.wake();
             if (!state.isLeaving()) {
                 timers.startSingleTimer(TenantServerProtocol.Timer.RETRY, RETRY_DELAY);
             }
@@ -344,6 +349,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     }
 
     private Behavior<TenantServerProtocol.Command> onInstancesChanged() {
+        pace.wake();
         readIf(reads.onChange());
         return this;
     }
@@ -363,6 +369,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     }
 
     private Behavior<TenantServerProtocol.Command> onRefresh(TenantServerProtocol.Refresh refresh) {
+        pace.wake();
         readIf(reads.ask(refresh));
         return this;
     }
@@ -379,7 +386,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         setup.services()
                 .emit(new SqlServerChange.TenantStarted(
                         state.tenant(), state.name(), setup.node()));
-        repeat(TenantServerProtocol.Timer.REFRESH, REFRESH_INTERVAL);
+        repeat(TenantServerProtocol.Timer.REFRESH, PollPace.TICK);
         repeat(TenantServerProtocol.Timer.HEARTBEAT, HEARTBEAT_INTERVAL);
         repeat(TenantServerProtocol.Timer.UPGRADE, UPGRADE_INTERVAL);
         beginIntervals();
@@ -442,6 +449,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     private Behavior<TenantServerProtocol.Command> onJobStopped(
             TenantServerProtocol.JobStopped job) {
+        pace.wake();
         jobs.onStopped(job.stopped());
         return this;
     }
@@ -453,7 +461,13 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     private Behavior<TenantServerProtocol.Command> onTimer(TenantServerProtocol.Timer timer) {
         switch (timer) {
-            case REFRESH, RETRY -> readIf(reads.begin());
+            case REFRESH -> {
+                if (sessions.count() > 0) {
+                    pace.wake();
+                }
+                readIf(pace.tick() && reads.begin());
+            }
+            case RETRY -> readIf(reads.begin());
             case HEARTBEAT -> instance.heartbeat();
             case UPGRADE -> instance.upgrade();
             case STATISTICS -> {
@@ -474,6 +488,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     // ------------------------------------------------------------------ sessions
 
     private Behavior<TenantServerProtocol.Command> onConnect(TenantServerProtocol.Connect command) {
+        pace.wake();
         sessions.take(command.request());
         return this;
     }

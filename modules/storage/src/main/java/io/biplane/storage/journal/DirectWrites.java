@@ -30,6 +30,7 @@ final class DirectWrites {
     private final GroupCommit commits;
     private final ActorRef journal;
     private final Store store;
+    private final boolean hasClassicWriters;
 
     /** Takes the events of one request. */
     interface Store {
@@ -46,8 +47,11 @@ final class DirectWrites {
      * Over a group commit.
      *
      * @param journal the sender of answers that concern a whole request
+     * @param hasClassicWriters if not, the success of a whole request is not reported: typed
+     *     writers read only that of each event
      */
-    DirectWrites(GroupCommit commits, ActorRef journal, Store store) {
+    DirectWrites(GroupCommit commits, ActorRef journal, Store store, boolean hasClassicWriters) {
+        this.hasClassicWriters = hasClassicWriters;
         this.commits = commits;
         this.journal = journal;
         this.store = store;
@@ -85,7 +89,9 @@ final class DirectWrites {
             JournalProtocol.WriteMessages request, List<Optional<Exception>> rejections) {
         ActorRef writer = request.persistentActor();
         int instance = request.actorInstanceId();
-        writer.tell(JournalProtocol.WriteMessagesSuccessful$.MODULE$, journal);
+        if (hasClassicWriters) {
+            writer.tell(JournalProtocol.WriteMessagesSuccessful$.MODULE$, journal);
+        }
         Iterator<Optional<Exception>> outcomes = rejections.iterator();
         for (PersistentEnvelope envelope : CollectionConverters.asJava(request.messages())) {
             if (envelope instanceof AtomicWrite write) {

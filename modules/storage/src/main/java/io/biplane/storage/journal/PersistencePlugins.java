@@ -11,7 +11,6 @@ import io.biplane.storage.chronicle.ChronicleSizing;
 import io.biplane.storage.plugin.PluginFiles;
 
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +31,9 @@ public final class PersistencePlugins {
 
     /** Key of a journal that stands in for an application's, and takes no short cuts. */
     static final String OF_APPLICATION = "of-application";
+
+    /** Key of a journal that only event-sourced behaviours of Akka Typed write to. */
+    static final String TYPED_WRITERS_ONLY = "typed-writers-only";
 
     private static final List<String> KEPT_OF_JOURNAL = List.of(
             "event-adapters",
@@ -159,13 +161,15 @@ public final class PersistencePlugins {
 
     /**
      * What a node's Raft logs need beside its plugins: only the newest snapshot of a log is kept,
-     * and events are deleted right up to it. Raft never asks for an older one. Laid over them:
-     * {@code onlyOneSnapshot("n1").withFallback(simulated("n1"))}.
+     * and events are deleted right up to it. Raft never asks for an older one. The journal leaves out
+     * the reply that only classic persistent actors read. Laid over them:
+     * {@code forRaftLogs("n1").withFallback(simulated("n1"))}.
      */
-    public static Config onlyOneSnapshot(String node) {
-        return ConfigFactory.parseMap(
-                Collections.singletonMap(snapshotsId(node) + ".only-one-snapshot", true),
-                "only one snapshot on " + node);
+    public static Config forRaftLogs(String node) {
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put(snapshotsId(node) + ".only-one-snapshot", true);
+        settings.put(journalId(node) + "." + TYPED_WRITERS_ONLY, true);
+        return ConfigFactory.parseMap(settings, "Raft logs on " + node);
     }
 
     /** Plugins on files in {@code directory}, which is the node's own. */

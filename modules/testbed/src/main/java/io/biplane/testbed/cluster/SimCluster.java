@@ -61,16 +61,10 @@ import java.util.stream.Stream;
 public final class SimCluster {
     private static final long NANOS_PER_MICRO = 1_000L;
 
-    /**
-     * Nodes of a cluster that is switched on start within this. Our choice: below an election
-     * timeout, so that each range is led by whom the layout prefers.
-     */
-    private static final long BOOT_NANOS = 1_000_000_000L;
-
     /** Names a node's journal on its disk, whatever machine the disk is in. */
     static final String STORE = "store";
 
-    private static final Config AKKA = Host.closedConfig(PersistencePlugins.onlyOneSnapshot(STORE)
+    private static final Config AKKA = Host.closedConfig(PersistencePlugins.forRaftLogs(STORE)
             .withFallback(PersistencePlugins.simulated(STORE)));
 
     private final Simulation sim;
@@ -230,19 +224,13 @@ public final class SimCluster {
     }
 
     /**
-     * Boots every node that does not run: at once, or each at an instant drawn from the next
-     * second, in a simulation with drawn phases.
+     * Boots every node that does not run: all at once, so that the first elections succeed. Their
+     * periodic timers have phases of their own.
      */
     public void boot() {
         for (SimNode node : nodes()) {
             if (!node.isRunning()) {
-                String name = "boot." + node.name();
-                long delayNanos = sim.isDrawingPhases() ? sim.random(name).nextLong(BOOT_NANOS) : 0;
-                if (delayNanos == 0) {
-                    node.boot();
-                } else {
-                    sim.after(delayNanos, node::boot);
-                }
+                node.boot();
             }
         }
     }

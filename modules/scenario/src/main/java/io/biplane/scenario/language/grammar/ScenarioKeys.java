@@ -75,7 +75,7 @@ public final class ScenarioKeys {
             "lockstep",
             Names.BOOLEAN,
             "false",
-            "Whether nodes start together and run their periodic tasks in step. Otherwise"
+            "Whether nodes run their periodic tasks in step. Otherwise"
                     + " the seed chooses the phases of heartbeats, scans and checks, and their"
                     + " progress when the scenario begins.");
     public static final SchemaKey<List<MapShape.Named<String, Fields>>> LOAD = optional(
