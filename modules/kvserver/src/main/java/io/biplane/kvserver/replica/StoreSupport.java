@@ -62,9 +62,9 @@ final class StoreSupport implements LeaderSupport {
 
     /**
      * Not where a setting spares the range what its version wants, nor in a range whose followers
-     * never promise. Nodes hear of a setting at
-     * different times, so followers do not go by it: one that ended a promise over it would let a
-     * second leader be elected, and one that gave none would leave its leader without a lease.
+     * never promise. Nodes hear of a setting at different times, so followers do not go by it: one
+     * that ended a promise over it would let a second leader be elected, and one that gave none
+     * would leave its leader without a lease.
      */
     @Override
     public boolean asksForPromises() {
