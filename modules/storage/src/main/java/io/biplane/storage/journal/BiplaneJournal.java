@@ -103,7 +103,11 @@ public final class BiplaneJournal extends AsyncWriteJournal {
                 : Optional.empty();
         boolean isSimulated = form.equals(PersistencePlugins.SIMULATED_DISK);
         this.direct = isSimulated && !isOfApplication
-                ? Optional.of(new DirectWrites(commits, self(), this::storeAll, !config.hasPath(PersistencePlugins.TYPED_WRITERS_ONLY)))
+                ? Optional.of(new DirectWrites(
+                        commits,
+                        self(),
+                        this::storeAll,
+                        !config.hasPath(PersistencePlugins.TYPED_WRITERS_ONLY)))
                 : Optional.empty();
         this.inheritsUnsynced =
                 isSimulated && store.opened() instanceof DiskLogStore disk && disk.hasUnsynced();

@@ -161,8 +161,8 @@ public final class PersistencePlugins {
 
     /**
      * What a node's Raft logs need beside its plugins: only the newest snapshot of a log is kept,
-     * and events are deleted right up to it. Raft never asks for an older one. The journal leaves out
-     * the reply that only classic persistent actors read. Laid over them:
+     * and events are deleted right up to it. Raft never asks for an older one. The journal leaves
+     * out the reply that only classic persistent actors read. Laid over them:
      * {@code forRaftLogs("n1").withFallback(simulated("n1"))}.
      */
     public static Config forRaftLogs(String node) {
