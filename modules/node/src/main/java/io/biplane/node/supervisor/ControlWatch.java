@@ -1,6 +1,5 @@
 package io.biplane.node.supervisor;
 
-import io.biplane.sqlserver.control.PollPace;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -17,6 +16,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.control.ControlState;
+import io.biplane.sqlserver.control.PollPace;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;
@@ -25,9 +25,9 @@ import java.util.List;
 
 /**
  * Keeps a node's copy of the system virtual cluster's rows fresh: reads them at the pace of
- * {@link PollPace}, and at once when told that they have changed. A read that fails changes nothing: what was known goes on
- * to count, which is why data planes outlive an outage of the control plane. Its state: who waits
- * for the next read.
+ * {@link PollPace}, and at once when told that they have changed. A read that fails changes
+ * nothing: what was known goes on to count, which is why data planes outlive an outage of the
+ * control plane. Its state: who waits for the next read.
  */
 final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);

@@ -1,12 +1,12 @@
 package io.biplane.sqlserver.tenant;
 
-import io.biplane.sqlserver.control.PollPace;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.sqlserver.control.PollPace;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.SystemTables;
@@ -33,7 +33,10 @@ final class InstancesPoll {
     private boolean hasQueue;
 
     /** @param hasWorkSoon whether a job or schedule may need a server within the lookahead */
-    record Rows(SortedMap<NodeId, InstanceRecord> instances, List<JobQueue.Entry> due, boolean hasWorkSoon) {
+    record Rows(
+            SortedMap<NodeId, InstanceRecord> instances,
+            List<JobQueue.Entry> due,
+            boolean hasWorkSoon) {
         /** The due entries of one kind. */
         <T extends JobQueue.Entry> List<T> due(Class<T> kind) {
             return due.stream().filter(kind::isInstance).map(kind::cast).toList();

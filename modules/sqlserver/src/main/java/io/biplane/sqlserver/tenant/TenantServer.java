@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.tenant;
 
-import io.biplane.sqlserver.control.PollPace;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -33,6 +32,7 @@ import io.biplane.sqlserver.change.VersionRead;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.control.PollPace;
 import io.biplane.sqlserver.control.SchemaChangeJobs;
 import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.control.ZoneReconciler;
