@@ -129,14 +129,17 @@ class FailbackTest {
     }
 
     @Test
-    void when_theFailoverWentBackBeyondTheLastHeartbeat_then_thePrimaryLacksTheHistory() {
+    void when_theFailoverWentBackBeyondTheLastHeartbeat_then_theFailbackRevertsToThatTime() {
+        pair.run("east.main", "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 1");
         Timestamp early = pair.catchUp(20);
-        pair.runFor(35);
+        pair.run("east.main", "UPDATE t SET v = 'lost'");
+        pair.runFor(100);
         pair.run(STANDBY, completeTo(early));
         serve(pair, "west", 3);
-        pair.run(PRIMARY, STOP);
 
-        assertThat(pair.error(PRIMARY, FROM_WEST)).contains("history retained since");
+        takeOver("east", FROM_WEST);
+
+        assertThat(pair.rows("east.main", ROWS)).containsExactly("1 value 1", "2 value 2");
     }
 
     @Test

@@ -22,7 +22,7 @@ class ReplicatedBulkChangesTest {
     void when_tablesAreRestoredAndCleared_then_theStandbyStaysEqual() {
         try (ReplicationPair pair = ReplicationPair.of(3)) {
             pair.load(MAIN, 50);
-            pair.run(STANDBY, ReplicationPair.CREATE);
+            pair.run(STANDBY, ReplicationPair.CREATE + " WITH RETENTION = '1s'");
             pair.assertCatchesUp(30);
             pair.run(
                     MAIN,

@@ -81,7 +81,7 @@ class SourceFaultsTest {
                     "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 1",
                     "CREATE TABLE u (k INT8 PRIMARY KEY, v STRING)",
                     "BACKUP TABLE t INTO 's3://bucket/c'");
-            pair.run(STANDBY, CREATE);
+            pair.run(STANDBY, CREATE + " WITH RETENTION = '1s'");
             pair.catchUp(20);
 
             pair.run(STANDBY, ALTER + "PAUSE REPLICATION");

@@ -160,11 +160,11 @@ public final class ProducerJobs {
                                 lost("source tenant " + id.value() + " is no longer online")));
     }
 
-    Promise<StreamStatus> heartbeat(long id, Timestamp replicated) {
+    Promise<StreamStatus> heartbeat(long id, Timestamp retained) {
         return Transactions.run(
                         context.kv(),
                         transaction -> active(transaction, id).map(job -> {
-                            ProducerState state = ProducerState.of(job).protecting(replicated);
+                            ProducerState state = ProducerState.of(job).protecting(retained);
                             store(transaction, job, state.renewed(state.window(), jobs.nowNanos()));
                             protect(transaction, id, state);
                             return StreamStatus.ACTIVE;

@@ -63,7 +63,7 @@ public final class ProducerService implements RpcService {
                         .map(planned -> SourceCodec.bytes(planned::write));
             }
             if (request instanceof SourceRequest.Heartbeat heartbeat) {
-                return jobs.heartbeat(heartbeat.stream(), heartbeat.replicated())
+                return jobs.heartbeat(heartbeat.stream(), heartbeat.retained())
                         .map(status -> SourceCodec.bytes(status::write));
             }
             if (request instanceof SourceRequest.Complete complete) {

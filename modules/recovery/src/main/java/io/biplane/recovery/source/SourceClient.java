@@ -84,9 +84,13 @@ public final class SourceClient {
         return call(new SourceRequest.Plan(streamId)).map(StreamPlan::read);
     }
 
-    /** Extends the producer job's life, and lets the source collect history below a time. */
-    public Promise<StreamStatus> heartbeat(long streamId, Timestamp replicated) {
-        return call(new SourceRequest.Heartbeat(streamId, replicated)).map(StreamStatus::read);
+    /**
+     * Extends the producer job's life, and lets the source collect history below a time.
+     *
+     * @param retained the earliest possible failover time, to which a failback reverts the source
+     */
+    public Promise<StreamStatus> heartbeat(long streamId, Timestamp retained) {
+        return call(new SourceRequest.Heartbeat(streamId, retained)).map(StreamStatus::read);
     }
 
     /**

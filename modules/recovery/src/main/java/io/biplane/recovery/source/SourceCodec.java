@@ -59,7 +59,7 @@ public final class SourceCodec {
         } else if (request instanceof SourceRequest.Heartbeat heartbeat) {
             out.constant(Kind.HEARTBEAT)
                     .varint(heartbeat.stream())
-                    .timestamp(heartbeat.replicated());
+                    .timestamp(heartbeat.retained());
         } else if (request instanceof SourceRequest.Complete complete) {
             out.constant(Kind.COMPLETE).varint(complete.stream()).bool(complete.isSuccessful());
         } else if (request instanceof SourceRequest.Subscribe subscribe) {

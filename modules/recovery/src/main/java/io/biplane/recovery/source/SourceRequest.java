@@ -41,7 +41,7 @@ public sealed interface SourceRequest {
 
     record Plan(long stream) implements SourceRequest {}
 
-    record Heartbeat(long stream, Timestamp replicated) implements SourceRequest {}
+    record Heartbeat(long stream, Timestamp retained) implements SourceRequest {}
 
     record Complete(long stream, boolean isSuccessful) implements SourceRequest {}
 

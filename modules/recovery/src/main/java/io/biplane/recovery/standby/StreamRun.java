@@ -205,7 +205,7 @@ final class StreamRun {
 
     /** It carries the stored time, from which a new attempt would read the source's history. */
     private void heartbeat() {
-        source().heartbeat(plan.streamId(), progress.stored().replicatedTime()).then(status -> {
+        source().heartbeat(plan.streamId(), progress.stored().retainedTime()).then(status -> {
             if (!status.isActive()) {
                 // The next plan fails with the reason.
                 flow.ifPresent(IngestionFlow::stop);
