@@ -67,6 +67,52 @@ class SchemaObjectsTest {
     }
 
     @Test
+    void when_aRestoreRenamesTheDatabase_then_storedSqlNamesTheNewOne() {
+        try (UserSessions sessions = sessions()) {
+            sessions.root(
+                    "CREATE DATABASE shop",
+                    "CREATE DATABASE other",
+                    "USE shop",
+                    "CREATE TYPE mood AS ENUM ('ok', 'bad')",
+                    "CREATE SEQUENCE s",
+                    "CREATE TABLE t (k INT8 PRIMARY KEY DEFAULT nextval('shop.public.s'),"
+                            + " shop STRING, m shop.mood DEFAULT 'ok')",
+                    "INSERT INTO t (shop) VALUES ('shop.public.t')",
+                    "CREATE VIEW a AS SELECT shop.public.t.k FROM t",
+                    "CREATE VIEW b AS SELECT shop.t.k FROM shop.t WHERE m = 'ok'::shop.mood",
+                    "CREATE VIEW c AS SELECT shop.k FROM shop.public.t AS shop"
+                            + " WHERE shop = 'shop.public.t'",
+                    // Here shop is a schema.
+                    "CREATE SCHEMA shop",
+                    "CREATE TABLE shop.u AS SELECT 1 AS k",
+                    "CREATE VIEW d AS SELECT shop.u.k FROM shop.u",
+                    "USE defaultdb",
+                    "BACKUP DATABASE shop INTO " + URI,
+                    "DROP DATABASE shop CASCADE",
+                    "RESTORE DATABASE shop FROM LATEST IN " + URI + " WITH new_db_name = 'New one'",
+                    "RESTORE TABLE shop.* FROM LATEST IN " + URI + " WITH into_db = 'other'");
+
+            for (String database : List.of("\"New one\"", "other")) {
+                sessions.root("USE " + database);
+                assertThat(answer(
+                                        sessions.root,
+                                        "SELECT definition FROM pg_views WHERE schemaname = 'public' ORDER BY viewname")
+                                .replace("\"public\"", "public"))
+                        .isEqualTo(("[[SELECT DB.public.t.k FROM t],"
+                                        + " [SELECT DB.t.k FROM DB.public.t WHERE (m = CAST('ok' AS \"public.mood\"))],"
+                                        + " [SELECT shop.k FROM DB.public.t AS shop WHERE (shop = 'shop.public.t')],"
+                                        + " [SELECT shop.u.k FROM shop.u]]")
+                                .replace("DB", database));
+                assertThat(answer(sessions.root, "SELECT * FROM a, b, c, d"))
+                        .isEqualTo("[[1, 1, 1, 1]]");
+                assertThat(answer(sessions.root, "INSERT INTO t DEFAULT VALUES RETURNING k, m"))
+                        .isEqualTo("[[2, ok]]");
+                assertThat(answer(sessions.root, "SHOW CREATE TABLE t")).doesNotContain("shop.");
+            }
+        }
+    }
+
+    @Test
     void when_aDatabaseWithEveryKindOfObjectIsRestored_then_theCopyIsWholeAndApart() {
         try (UserSessions sessions = sessions()) {
             TestClient root = sessions.root;

@@ -162,8 +162,12 @@ final class Publisher {
             if (existing.containsKey(original.id())) {
                 continue;
             }
+            String database = nameOf(original).database();
             TableDescriptor table = RestoredObjects.rewrite(
-                    original, ids, existing, nameOf(original).database());
+                    RestoredView.in(database, original, metadata.catalog()),
+                    ids,
+                    existing,
+                    database);
             DatabaseAccess access = Objects.requireNonNull(
                             databases.get(nameOf(table).database()))
                     .access();

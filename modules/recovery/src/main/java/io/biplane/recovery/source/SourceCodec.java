@@ -57,9 +57,7 @@ public final class SourceCodec {
         } else if (request instanceof SourceRequest.Plan plan) {
             out.constant(Kind.PLAN).varint(plan.stream());
         } else if (request instanceof SourceRequest.Heartbeat heartbeat) {
-            out.constant(Kind.HEARTBEAT)
-                    .varint(heartbeat.stream())
-                    .timestamp(heartbeat.retained());
+            out.constant(Kind.HEARTBEAT).varint(heartbeat.stream()).timestamp(heartbeat.retained());
         } else if (request instanceof SourceRequest.Complete complete) {
             out.constant(Kind.COMPLETE).varint(complete.stream()).bool(complete.isSuccessful());
         } else if (request instanceof SourceRequest.Subscribe subscribe) {

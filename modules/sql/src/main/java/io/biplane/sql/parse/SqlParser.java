@@ -101,7 +101,7 @@ public final class SqlParser {
         return out.toString().stripTrailing();
     }
 
-    private static BiplaneSqlParser.SingleStatementContext parseTree(CommonTokenStream tokens) {
+    static BiplaneSqlParser.SingleStatementContext parseTree(CommonTokenStream tokens) {
         BiplaneSqlParser parser = new BiplaneSqlParser(tokens);
         parser.removeErrorListeners();
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);
