@@ -44,16 +44,21 @@ final class InsertRun {
     Promise<Boolean> execute() {
         return PlanExecutor.open(insert.source(), run.context())
                 .drain(run.context().heldRows())
-                .flatMap(this::execute);
+                .flatMap(rows -> check(rows).flatMap(_ -> execute(rows)));
+    }
+
+    private Promise<Boolean> check(List<Object[]> rows) {
+        // UPSERT may replace some of a row's values by stored ones before it is checked.
+        return PlanExecutor.forEach(
+                rows,
+                run.context(),
+                insert.onConflict() == ConflictAction.OVERWRITE
+                        ? run.writer()::checkNotNull
+                        : run.writer()::check);
     }
 
     private Promise<Boolean> execute(List<Object[]> rows) {
         ConflictAction action = insert.onConflict();
-        // UPSERT may replace some of a row's values by stored ones before it is checked.
-        rows.forEach(
-                action == ConflictAction.OVERWRITE
-                        ? run.writer()::checkNotNull
-                        : run.writer()::check);
         if (insert.update().isPresent()) {
             return insertOrUpdate(rows, insert.update().get());
         }

@@ -92,25 +92,16 @@ final class UpdateRun {
             Consumer<Object[]> action) {
         Operator rows = PlanExecutor.openLocked(change.source(), change.table(), run.context());
         if (isStreaming && run.isAlone()) {
-            return forEach(rows, action);
+            return PlanExecutor.forEach(rows, run.context(), action);
         }
-        return rows.drain(run.context().heldRows()).map(all -> {
-            // A join can give a row several times. As in PostgreSQL, one of them counts.
-            TreeSet<Key> seen = new TreeSet<>();
-            for (Object[] row : all) {
-                Key key = change.table().key(row);
-                if (seen.add(key) && !run.isTaken(key)) {
-                    action.accept(row);
-                }
-            }
-            return true;
-        });
-    }
-
-    private static Promise<Boolean> forEach(Operator rows, Consumer<Object[]> action) {
-        return rows.next().flatMap(batch -> {
-            batch.rows().forEach(action);
-            return batch.isLast() ? Promise.ready(true) : forEach(rows, action);
-        });
+        // A join can give a row several times. As in PostgreSQL, one of them counts.
+        TreeSet<Key> seen = new TreeSet<>();
+        return rows.drain(run.context().heldRows())
+                .flatMap(all -> PlanExecutor.forEach(all, run.context(), row -> {
+                    Key key = change.table().key(row);
+                    if (seen.add(key) && !run.isTaken(key)) {
+                        action.accept(row);
+                    }
+                }));
     }
 }

@@ -12,6 +12,10 @@ import java.util.Optional;
  * is told at once, and nobody begins to wait afterwards. State: the reason, and who waits.
  */
 public final class Cancellation {
+    /** The reason of a statement that has outlasted {@code statement_timeout}. */
+    public static final SqlError TIMED_OUT = SqlError.of(
+            SqlState.QUERY_CANCELED, "query execution canceled due to statement timeout");
+
     private final List<Promise<?>> waiting = new ArrayList<>(2);
     private Optional<SqlError> reason = Optional.empty();
 

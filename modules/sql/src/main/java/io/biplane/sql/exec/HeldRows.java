@@ -2,6 +2,7 @@ package io.biplane.sql.exec;
 
 import io.biplane.sql.types.Datums;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -40,6 +41,17 @@ public final class HeldRows {
         long size = ROW_BYTES + Datums.bytesOf(value);
         memory.grow(size);
         bytes += size;
+    }
+
+    /** Counts what was computed of a counted row: the large values that are not the row's own. */
+    @SuppressWarnings("ReferenceEquality")
+    public void addComputed(Object[] row, Object... values) {
+        for (Object value : values) {
+            if (Datums.bytesOf(value) > Datums.SMALL_BYTES
+                    && Arrays.stream(row).noneMatch(own -> own == value)) {
+                addValue(value);
+            }
+        }
     }
 
     private static long bytesOf(Object[] row) {

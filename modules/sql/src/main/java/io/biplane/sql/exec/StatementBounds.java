@@ -27,11 +27,11 @@ public final class StatementBounds {
         this.memory = session;
     }
 
-    /** A statement begins that may hold {@code budgetBytes}. */
-    public void begin(long budgetBytes) {
+    /** A statement begins that may hold {@code budgetBytes}; a timeout of 0 is none. */
+    public void begin(long budgetBytes, long timeoutNanos) {
         memory = session.child("statement", budgetBytes);
         cancellation = new Cancellation();
-        slice.waits();
+        slice.begin(timeoutNanos);
     }
 
     /** The statement is over, and its result handed on. */

@@ -27,16 +27,37 @@ public record StatementResources(
     }
 
     /** Of a flow that runs for another server, within {@code memory}. */
-    public static StatementResources flow(WorkCounters work, MemoryMonitor memory) {
+    public static StatementResources flow(
+            WorkCounters work, MemoryMonitor memory, TimeSlice.Yielding yielding) {
         return new StatementResources(
-                work, memory.child("flow", MEMORY_BYTES), new Cancellation(), BATCH_ROWS);
+                work,
+                memory.child("flow", MEMORY_BYTES),
+                new Cancellation(),
+                BATCH_ROWS,
+                new TimeSlice(yielding));
     }
 
     /**
-     * Ends the time slice, if it is over; then, and unless the statement was cancelled, it goes on.
+     * Ends the time slice, and as many more as the work so far fills; then, and unless the
+     * statement was cancelled, it goes on.
      */
     public Promise<Long> takeTurns() {
-        return cancellation.orCancelled(slice.end());
+        return cancellation
+                .orCancelled(slice.end())
+                .flatMap(turn -> slice.isOver() ? takeTurns() : Promise.ready(turn));
+    }
+
+    /** The outcome of {@code run}, also a failure, once the last of its work has taken its time. */
+    public <T> Promise<T> paid(Promise<T> run) {
+        if (run.isComplete() && !slice.isOver()) {
+            return run;
+        }
+        return run.recover(error -> afterTurns(Promise.failed(error)))
+                .flatMap(value -> afterTurns(Promise.ready(value)));
+    }
+
+    private <T> Promise<T> afterTurns(Promise<T> outcome) {
+        return slice.isOver() ? takeTurns().flatMap(_ -> outcome) : outcome;
     }
 
     /** The same, with what is done counted in {@code other}. */

@@ -42,7 +42,13 @@ public record ExecContext(
 
     /** A run outside any WITH. */
     public ExecContext(KvTransaction transaction, EvalContext eval, Run run, Reach reach) {
-        this(transaction, eval, run, reach, CommonRows.NONE, new KeptRows());
+        this(
+                transaction,
+                eval.metered(run.resources().slice()),
+                run,
+                reach,
+                CommonRows.NONE,
+                new KeptRows());
     }
 
     /** A run that nobody looks into. */

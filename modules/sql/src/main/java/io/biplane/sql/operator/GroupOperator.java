@@ -39,6 +39,7 @@ final class GroupOperator implements Operator {
     private final Evaluator[] keys;
     private final List<Optional<Evaluator>> operands;
     private final EvalContext context;
+    private final ExecContext run;
     private final HeldRows held;
     private final Stage stage;
     private final LinkedHashMap<List<Object>, Group> groups = new LinkedHashMap<>();
@@ -52,12 +53,13 @@ final class GroupOperator implements Operator {
                 .toList();
         this.context = context.eval();
         this.held = context.heldRows();
+        this.run = context;
         this.stage = stage;
     }
 
     @Override
     public Promise<RowBatch> next() {
-        return input.drainTo(rows -> rows.forEach(stage == Stage.FINAL ? this::merge : this::add))
+        return PlanExecutor.forEach(input, run, stage == Stage.FINAL ? this::merge : this::add)
                 .map(last -> result());
     }
 

@@ -111,6 +111,7 @@ final class JoinOperator implements Operator {
         for (Object[] row : rows) {
             Object[] values = PlanOperators.evaluate(keys, row, context);
             if (hasNoNull(values)) {
+                heldRight.addComputed(row, values);
                 table.computeIfAbsent(PlanOperators.hashable(values), k -> new ArrayList<>())
                         .add(row);
             } else if (plan.isNullAware()) {

@@ -2,6 +2,7 @@ package io.biplane.sql.operator;
 
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.Evaluator;
@@ -49,9 +50,11 @@ final class LookupJoinOperator implements Operator {
         Evaluator[] values = context.eval().evaluators(plan.join().left().keys());
         StoredIndex index = plan.scan().index();
         TreeSet<Key> keys = new TreeSet<>();
+        HeldRows held = context.heldRows();
         for (Object[] row : batch.rows()) {
             Object[] named = PlanOperators.evaluate(values, row, context.eval());
             if (JoinOperator.hasNoNull(named)) {
+                held.addComputed(row, named);
                 KeyWriter writer = new KeyWriter(index.prefix());
                 for (int i = 0; i < plan.lookup().size(); i++) {
                     index.append(writer, i, named[plan.lookup().get(i)]);
@@ -59,6 +62,7 @@ final class LookupJoinOperator implements Operator {
                 keys.add(writer.toKey());
             }
         }
+        held.release();
         return keys;
     }
 

@@ -11,6 +11,7 @@ import io.biplane.sql.scalar.Evaluator;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs physical plans within a transaction. Stateless. */
 public final class PlanExecutor {
@@ -50,6 +51,22 @@ public final class PlanExecutor {
         PlanNode.Locked locked =
                 new PlanNode.Locked(table, table.descriptor().keyOrdinals(), RowLock.FOR_UPDATE);
         return LockOperator.of(new PlanNode.Lock(node, List.of(locked), Optional.empty()), context);
+    }
+
+    /** Hands all rows to {@code action}, and lets others have their turn if that takes long. */
+    public static Promise<Boolean> forEach(
+            Operator rows, ExecContext context, Consumer<Object[]> action) {
+        return new RowByRow(rows, context.resources(), row -> {
+                    action.accept(row);
+                    return null;
+                })
+                .drainTo(_ -> {});
+    }
+
+    /** The same for rows that are there. */
+    public static Promise<Boolean> forEach(
+            List<Object[]> rows, ExecContext context, Consumer<Object[]> action) {
+        return forEach(() -> Promise.ready(new RowBatch(rows, true)), context, action);
     }
 
     /** A context in which {@code rows} are the common table {@code id}, pulled when first read. */

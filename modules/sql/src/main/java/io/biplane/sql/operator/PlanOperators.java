@@ -16,10 +16,13 @@ import io.biplane.sql.plan.PlanStatistics;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.scalar.Steps;
 import io.biplane.sql.types.Datums;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,21 +74,24 @@ final class PlanOperators {
 
     private static Operator whole(PlanNode node, ExecContext context) {
         if (node instanceof PlanNode.Scan scan) {
-            return new ScanOperator(scan, context);
+            return filter(new ScanOperator(scan, context), scan.filter(), context);
         }
         if (node instanceof PlanNode.IndexJoin join) {
-            return indexJoin(of(join.input(), context), join, context);
+            return filter(
+                    indexJoin(of(join.input(), context), join, context), join.filter(), context);
         }
         if (node instanceof PlanNode.Values values) {
             return values(values, context);
         }
         if (node instanceof PlanNode.Filter filter) {
-            Evaluator condition = context.eval().evaluator(filter.condition());
-            return filter(of(filter.input(), context), condition, context.eval());
+            return filter(of(filter.input(), context), Optional.of(filter.condition()), context);
         }
         if (node instanceof PlanNode.Project project) {
             Evaluator[] columns = context.eval().evaluators(project.columns());
-            return project(of(project.input(), context), columns, context.eval());
+            return new RowByRow(
+                    of(project.input(), context),
+                    context.resources(),
+                    row -> evaluate(columns, row, context.eval()));
         }
         if (node instanceof PlanNode.Distinct distinct) {
             return distinct(of(distinct.input(), context), context.heldRows());
@@ -117,7 +123,7 @@ final class PlanOperators {
     /** What comes of set operations, WITH and subqueries. */
     private static Operator nested(PlanNode node, ExecContext context) {
         if (node instanceof PlanNode.SystemScan scan) {
-            return systemScan(scan, context.eval());
+            return systemScan(scan, context);
         }
         if (node instanceof PlanNode.Lock lock) {
             return LockOperator.of(lock, context);
@@ -126,7 +132,7 @@ final class PlanOperators {
             return single(of(single.input(), context), context.heldRows());
         }
         if (node instanceof PlanNode.ProjectSet set) {
-            return new ProjectSetOperator(set, of(set.input(), context), context.eval());
+            return new ProjectSetOperator(set, of(set.input(), context), context);
         }
         if (node instanceof PlanNode.Window window) {
             return new WindowOperator(of(window.input(), context), window, context);
@@ -170,12 +176,10 @@ final class PlanOperators {
                 .map(rows -> new RowBatch(rows, true));
     }
 
-    private static Operator systemScan(PlanNode.SystemScan scan, EvalContext context) {
-        Operator all =
-                () -> Promise.ready(new RowBatch(context.session().rows(scan.table()), true));
-        return scan.filter()
-                .map(condition -> filter(all, context.evaluator(condition), context))
-                .orElse(all);
+    private static Operator systemScan(PlanNode.SystemScan scan, ExecContext context) {
+        Operator all = () ->
+                Promise.ready(new RowBatch(context.eval().session().rows(scan.table()), true));
+        return filter(all, scan.filter(), context);
     }
 
     private static Operator single(Operator input, HeldRows held) {
@@ -203,7 +207,6 @@ final class PlanOperators {
     /** One get for each batch of entries. */
     private static Operator indexJoin(
             Operator input, PlanNode.IndexJoin join, ExecContext context) {
-        Optional<Evaluator> filter = join.filter().map(context.eval()::evaluator);
         return () -> input.next().flatMap(batch -> {
             if (batch.rows().isEmpty()) {
                 return Promise.ready(batch);
@@ -224,10 +227,7 @@ final class PlanOperators {
                                     SqlState.DATA_CORRUPTED,
                                     "index \"" + join.index().name() + "\" has an entry"
                                             + " without a row"));
-                    Object[] row = join.table().row(key, value);
-                    if (filter.isEmpty() || filter.get().isTrue(row, context.eval())) {
-                        rows.add(row);
-                    }
+                    rows.add(join.table().row(key, value));
                 }
                 return new RowBatch(rows, batch.isLast());
             });
@@ -246,44 +246,33 @@ final class PlanOperators {
     }
 
     private static Operator values(PlanNode.Values values, ExecContext context) {
-        return () -> {
-            List<Object[]> rows = new ArrayList<>(values.rows().size());
-            for (List<Scalar> row : values.rows()) {
-                Evaluator[] columns = context.eval().evaluators(row);
-                rows.add(evaluate(columns, new Object[0], context.eval()));
-            }
-            return Promise.ready(new RowBatch(rows, true));
-        };
+        Iterator<List<Scalar>> next = values.rows().iterator();
+        RowBatch empty =
+                new RowBatch(Collections.nCopies(values.rows().size(), new Object[0]), true);
+        return new RowByRow(
+                () -> Promise.ready(empty),
+                context.resources(),
+                row -> evaluate(context.eval().evaluators(next.next()), row, context.eval()));
     }
 
     static Object[] evaluate(Evaluator[] columns, Object[] row, EvalContext context) {
         Object[] values = new Object[columns.length];
+        long size = 0;
         for (int i = 0; i < columns.length; i++) {
             values[i] = columns[i].evaluate(row, context);
+            size = Steps.together(size, values[i]);
         }
         return values;
     }
 
-    private static Operator filter(Operator input, Evaluator condition, EvalContext context) {
-        return () -> input.next().map(batch -> {
-            List<Object[]> kept = new ArrayList<>(batch.rows().size());
-            for (Object[] row : batch.rows()) {
-                if (condition.isTrue(row, context)) {
-                    kept.add(row);
-                }
-            }
-            return new RowBatch(kept, batch.isLast());
-        });
-    }
-
-    private static Operator project(Operator input, Evaluator[] columns, EvalContext context) {
-        return () -> input.next().map(batch -> {
-            List<Object[]> rows = new ArrayList<>(batch.rows().size());
-            for (Object[] row : batch.rows()) {
-                rows.add(evaluate(columns, row, context));
-            }
-            return new RowBatch(rows, batch.isLast());
-        });
+    private static Operator filter(
+            Operator input, Optional<Scalar> condition, ExecContext context) {
+        if (condition.isEmpty()) {
+            return input;
+        }
+        Evaluator test = context.eval().evaluator(condition.get());
+        return new RowByRow(
+                input, context.resources(), row -> test.isTrue(row, context.eval()) ? row : null);
     }
 
     /** Keeps the first of equal rows, so the order of the input stays. */

@@ -1,9 +1,11 @@
 package io.biplane.sql.operator;
 
 import io.biplane.sql.exec.Promise;
+import io.biplane.sql.exec.TimeSlice;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
+import io.biplane.sql.scalar.Steps;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ final class ProjectSetOperator implements Operator {
     private final PlanNode.ProjectSet plan;
     private final Operator input;
     private final EvalContext context;
+    private final TimeSlice slice;
     private final Evaluator[] arguments;
     private final ArrayDeque<Object[]> waiting = new ArrayDeque<>();
     private Call current = new Call(new Object[0], Collections.emptyIterator());
@@ -40,11 +43,12 @@ final class ProjectSetOperator implements Operator {
         }
     }
 
-    ProjectSetOperator(PlanNode.ProjectSet plan, Operator input, EvalContext context) {
+    ProjectSetOperator(PlanNode.ProjectSet plan, Operator input, ExecContext context) {
         this.plan = plan;
         this.input = input;
-        this.context = context;
-        this.arguments = context.evaluators(plan.arguments());
+        this.context = context.eval();
+        this.slice = context.resources().slice();
+        this.arguments = context.eval().evaluators(plan.arguments());
     }
 
     @Override
@@ -61,7 +65,7 @@ final class ProjectSetOperator implements Operator {
 
     private RowBatch batch() {
         List<Object[]> rows = new ArrayList<>();
-        while (rows.size() < BATCH_ROWS) {
+        while (rows.size() < BATCH_ROWS && !slice.isOver()) {
             if (current.results.hasNext()) {
                 rows.add(wide(current));
             } else if (waiting.isEmpty()) {
@@ -80,6 +84,9 @@ final class ProjectSetOperator implements Operator {
 
     private Object[] wide(Call call) {
         Object[] result = call.results.next();
+        for (Object value : result) {
+            slice.accept(Steps.of(value));
+        }
         call.count++;
         int width = call.row.length + result.length;
         Object[] both = Arrays.copyOf(call.row, plan.hasOrdinality() ? width + 1 : width);

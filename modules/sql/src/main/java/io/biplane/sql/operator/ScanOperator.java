@@ -6,7 +6,6 @@ import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.EvalContext;
-import io.biplane.sql.scalar.Evaluator;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,8 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads a table: whole keys in one get, spans page by page. State: what is left to read. Pages
- * grow, so that a LIMIT above a filter reads little and a full scan needs few requests.
+ * Reads a table, before its filter: whole keys in one get, spans page by page. State: what is left
+ * to read. Pages grow, so that a LIMIT above a filter reads little and a full scan needs few
+ * requests.
  */
 final class ScanOperator implements Operator {
     private static final int PAGE_ROWS_FIRST = 64;
@@ -26,7 +26,6 @@ final class ScanOperator implements Operator {
 
     private final PlanNode.Scan scan;
     private final ExecContext context;
-    private final Optional<Evaluator> filter;
     private final ArrayDeque<Span> spans = new ArrayDeque<>();
     private final ArrayDeque<Key> keys = new ArrayDeque<>();
     private final int pageRowsMax;
@@ -35,7 +34,6 @@ final class ScanOperator implements Operator {
     ScanOperator(PlanNode.Scan scan, ExecContext context) {
         this.scan = scan;
         this.context = context;
-        this.filter = scan.filter().map(context.eval()::evaluator);
         if (context.reach() instanceof ExecContext.Only only) {
             spans.addAll(only.spans());
         } else if (scan.constraint().isPoints(scan.index().keyLength())) {
@@ -73,7 +71,7 @@ final class ScanOperator implements Operator {
             putBack(page.resume());
             List<Object[]> found = new ArrayList<>(page.rows().size());
             for (ScanPage.Pair pair : page.rows()) {
-                addMatch(found, pair.key(), pair.value());
+                found.add(scan.index().row(pair.key(), pair.value()));
             }
             return new RowBatch(found, spans.isEmpty());
         });
@@ -102,17 +100,10 @@ final class ScanOperator implements Operator {
             List<Object[]> found = new ArrayList<>(wanted.size());
             for (int i = 0; i < wanted.size(); i++) {
                 if (values.get(i).isPresent()) {
-                    addMatch(found, wanted.get(i), values.get(i).get());
+                    found.add(scan.index().row(wanted.get(i), values.get(i).get()));
                 }
             }
             return new RowBatch(found, keys.isEmpty());
         });
-    }
-
-    private void addMatch(List<Object[]> found, Key key, byte[] value) {
-        Object[] row = scan.index().row(key, value);
-        if (filter.isEmpty() || filter.get().isTrue(row, context.eval())) {
-            found.add(row);
-        }
     }
 }

@@ -59,11 +59,11 @@ final class WindowOperator implements Operator {
         List<Entry> entries = new ArrayList<>(rows.size());
         for (int i = 0; i < rows.size(); i++) {
             Object[] row = rows.get(i);
-            entries.add(new Entry(
-                    i,
-                    PlanOperators.evaluate(partition, row, context),
-                    PlanOperators.evaluate(order, row, context),
-                    row));
+            Object[] partitionKey = PlanOperators.evaluate(partition, row, context);
+            Object[] orderKey = PlanOperators.evaluate(order, row, context);
+            held.addComputed(row, partitionKey);
+            held.addComputed(row, orderKey);
+            entries.add(new Entry(i, partitionKey, orderKey, row));
         }
         Comparator<Entry> byPartition = byPartition(call);
         Comparator<Entry> byOrder = byOrder(call);
@@ -75,7 +75,7 @@ final class WindowOperator implements Operator {
                 end++;
             }
             List<Entry> part = entries.subList(start, end);
-            Object[] results = new WindowPartition(call, part, byOrder, context).results(held);
+            Object[] results = new WindowPartition(call, part, byOrder, context, held).results();
             for (int i = 0; i < part.size(); i++) {
                 wide.get(part.get(i).place())[column] = results[i];
             }

@@ -41,6 +41,9 @@ final class WindowPartition {
     private final List<Entry> entries;
     private final Comparator<Entry> order;
     private final EvalContext context;
+    /** Counts computed arguments, and the results of an aggregate, as large as their frames. */
+    private final HeldRows held;
+
     private final Evaluator[] arguments;
     private final int size;
 
@@ -54,7 +57,9 @@ final class WindowPartition {
             Scalar.WindowCall call,
             List<Entry> entries,
             Comparator<Entry> order,
-            EvalContext context) {
+            EvalContext context,
+            HeldRows held) {
+        this.held = held;
         this.call = call;
         this.frame = call.frame().map((side, offset) -> context.evaluator(offset));
         this.entries = entries;
@@ -72,8 +77,7 @@ final class WindowPartition {
         groupStarts.add(size);
     }
 
-    /** @param held counts the results of an aggregate, which may be as large as their frames */
-    Object[] results(HeldRows held) {
+    Object[] results() {
         IntFunction<Object> result = switch (call.name()) {
             case "row_number" -> row -> row + 1L;
             case "rank" -> row -> peers(row).from() + 1L;
@@ -89,12 +93,12 @@ final class WindowPartition {
                 row -> argument(1, row) instanceof Long number
                         ? nth(frame(row), number)
                         : Null.NULL;
-            default -> aggregate(held);
+            default -> aggregate();
         };
         return IntStream.range(0, size).mapToObj(result).toArray();
     }
 
-    private IntFunction<Object> aggregate(HeldRows held) {
+    private IntFunction<Object> aggregate() {
         Aggregate aggregate = arguments.length == 0
                 ? Aggregate.countRows()
                 : Aggregate.of(call.name(), call.arguments().get(0)).orElseThrow();
@@ -106,7 +110,9 @@ final class WindowPartition {
     }
 
     private Object argument(int index, int row) {
-        return arguments[index].evaluate(entries.get(row).row(), context);
+        Object value = arguments[index].evaluate(entries.get(row).row(), context);
+        held.addComputed(entries.get(row).row(), value);
+        return value;
     }
 
     private Span peers(int row) {

@@ -9,6 +9,7 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,22 @@ public record Aggregate(
         if (isDistinct) {
             return new Distinct(plain, new LinkedHashSet<>(), kept);
         }
+        if (signature.name().equals("min") || signature.name().equals("max")) {
+            return new Keeping(plain, whenGrown(kept));
+        }
         return isOrdered() ? new Keeping(plain, kept) : plain;
+    }
+
+    /** For who keeps one value at a time: tells of those twice as large as the last one told. */
+    private static Consumer<Object> whenGrown(Consumer<Object> kept) {
+        long[] boundBytes = {Datums.SMALL_BYTES};
+        return value -> {
+            long bytes = Datums.bytesOf(value);
+            if (bytes > boundBytes[0]) {
+                boundBytes[0] = 2 * bytes;
+                kept.accept(value);
+            }
+        };
     }
 
     /** Tells of each value before it is passed on. */
@@ -96,6 +112,7 @@ public record Aggregate(
 
         @Override
         public void merge(Object[] partial) {
+            Arrays.stream(partial).forEach(kept);
             inner.merge(partial);
         }
     }

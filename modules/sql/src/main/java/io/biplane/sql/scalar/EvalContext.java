@@ -3,6 +3,7 @@ package io.biplane.sql.scalar;
 import io.biplane.base.invariant.InvariantViolation;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,6 +15,7 @@ import java.util.function.LongSupplier;
  * @param arguments what the query around this one passes in, for the row it is at
  * @param evaluators of the plan that is run
  * @param session that runs it
+ * @param steps told of the {@link Steps} that functions take
  */
 public record EvalContext(
         Object[] parameters,
@@ -21,7 +23,8 @@ public record EvalContext(
         LongSupplier rowIds,
         Object[] arguments,
         Evaluators evaluators,
-        SessionInfo session) {
+        SessionInfo session,
+        LongConsumer steps) {
     private static final Object[] NO_VALUES = new Object[0];
 
     /** For what depends on its operands alone, and is compiled by who computes it. */
@@ -51,12 +54,19 @@ public record EvalContext(
             LongSupplier rowIds,
             Evaluators evaluators,
             SessionInfo session) {
-        this(parameters, nowMicros, rowIds, NO_VALUES, evaluators, session);
+        this(parameters, nowMicros, rowIds, NO_VALUES, evaluators, session, Steps.UNCOUNTED);
     }
 
     /** The same for a query within a query. */
     public EvalContext with(Object[] newArguments) {
-        return new EvalContext(parameters, nowMicros, rowIds, newArguments, evaluators, session);
+        return new EvalContext(
+                parameters, nowMicros, rowIds, newArguments, evaluators, session, steps);
+    }
+
+    /** The same, with the steps of functions told to {@code meter}. */
+    public EvalContext metered(LongConsumer meter) {
+        return new EvalContext(
+                parameters, nowMicros, rowIds, arguments, evaluators, session, meter);
     }
 
     /** The compiled form of a scalar that is a part of the plan. */

@@ -99,18 +99,32 @@ public interface Evaluator {
         }
         boolean isStrict = call.function().isStrict();
         boolean isOfSession = body instanceof Function.OfSession;
+        boolean isMetered = body instanceof Function.Metered;
         return (row, context) -> {
             Object[] values = new Object[arguments.length];
+            long size = 0;
             for (int i = 0; i < arguments.length; i++) {
                 values[i] = arguments[i].evaluate(row, context);
                 if (isStrict && values[i] == Null.NULL) {
                     return Null.NULL;
                 }
+                size = Steps.together(size, values[i]);
             }
-            return isOfSession
+            Object result = isOfSession
                     ? ((Function.OfSession) body).apply(values, context.session())
-                    : body.apply(values);
+                    : isMetered
+                            ? ((Function.Metered) body).apply(values, context.steps())
+                            : body.apply(values);
+            return charged(result, size, context);
         };
+    }
+
+    private static Object charged(Object result, long argumentSteps, EvalContext context) {
+        long steps = argumentSteps + Steps.of(result);
+        if (steps > 0) {
+            context.steps().accept(steps);
+        }
+        return result;
     }
 
     private static Evaluator binary(Evaluator left, Evaluator right, OperatorSignature.Body body) {
@@ -120,7 +134,9 @@ public interface Evaluator {
                 return Null.NULL;
             }
             Object b = right.evaluate(row, context);
-            return b == Null.NULL ? Null.NULL : body.apply(a, b);
+            return b == Null.NULL
+                    ? Null.NULL
+                    : charged(body.apply(a, b), Steps.of(a) + Steps.of(b), context);
         };
     }
 
@@ -137,7 +153,8 @@ public interface Evaluator {
                 }
                 TextStyle style = context.session().style();
                 String text = from.isStyled() ? from.format(value, style) : from.toText(value);
-                return to.kind().fit(to.kind().parse(text, style), to, isAssignment);
+                Object read = to.kind().fit(to.kind().parse(text, style), to, isAssignment);
+                return charged(read, text.length(), context);
             };
         }
         Optional<Scalar> ofElements = ofElements(cast);
@@ -163,7 +180,10 @@ public interface Evaluator {
             Object value = operand.evaluate(row, context);
             return value == Null.NULL
                     ? value
-                    : canonical(to.kind().fit(conversion.apply(value), to, isAssignment));
+                    : charged(
+                            canonical(to.kind().fit(conversion.apply(value), to, isAssignment)),
+                            Steps.of(value),
+                            context);
         };
     }
 

@@ -6,6 +6,7 @@ import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -37,6 +38,18 @@ public final class Function {
      */
     @FunctionalInterface
     public interface Volatile extends OfSession {}
+
+    /** A body that may take more {@link Steps} than its arguments and result have bytes. */
+    @FunctionalInterface
+    public interface Metered extends Body {
+        /** @param steps told of the work as it is done */
+        Object apply(Object[] arguments, LongConsumer steps);
+
+        @Override
+        default Object apply(Object[] arguments) {
+            return apply(arguments, Steps.UNCOUNTED);
+        }
+    }
 
     /** How a call is printed. */
     public enum Style {
@@ -93,6 +106,11 @@ public final class Function {
     public static Function infix(
             String name, List<Kind> kinds, SqlType result, OperatorSignature.Body body) {
         return of(new Signature(name, kinds, result), Style.INFIX, true, new Pair(body));
+    }
+
+    /** The same, for one that counts its steps. */
+    static Function meteredInfix(String name, List<Kind> kinds, SqlType result, Metered body) {
+        return of(new Signature(name, kinds, result), Style.INFIX, true, body);
     }
 
     /** An operator of two operands that looks at NULLs itself. */

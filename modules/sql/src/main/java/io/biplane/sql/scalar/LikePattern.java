@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * LIKE: {@code %} any text, {@code _} one code point, backslash escapes. Takes as many steps as
@@ -27,17 +28,17 @@ public final class LikePattern {
     /** The operator; ILIKE compares in lower case. */
     public static Function function(boolean isCaseInsensitive) {
         if (isCaseInsensitive) {
-            return Function.infix(
+            return Function.meteredInfix(
                     "ILIKE",
                     List.of(Kind.STRING),
                     SqlType.BOOL,
-                    (text, pattern) -> matches(lower(text), lower(pattern)));
+                    (a, meter) -> matches(lower(a[0]), lower(a[1]), meter));
         }
-        return Function.infix(
+        return Function.meteredInfix(
                 "LIKE",
                 List.of(Kind.STRING),
                 SqlType.BOOL,
-                (text, pattern) -> matches((String) text, (String) pattern));
+                (a, meter) -> matches((String) a[0], (String) a[1], meter));
     }
 
     /** The text that everything {@code pattern} matches begins with. */
@@ -76,9 +77,9 @@ public final class LikePattern {
      * The first part stands at the beginning and the last at the end. Each between them is taken
      * where it first stands, which leaves the most room to those behind it.
      */
-    static boolean matches(String text, String pattern) {
+    static boolean matches(String text, String pattern, LongConsumer meter) {
         List<int[]> parts = parts(pattern.codePoints().toArray());
-        Subject subject = new Subject(text.codePoints().toArray());
+        Subject subject = new Subject(text.codePoints().toArray(), meter);
         int[] first = parts.get(0);
         int[] last = parts.get(parts.size() - 1);
         int end = subject.text.length - last.length;
@@ -130,11 +131,13 @@ public final class LikePattern {
     /** A text in which parts are looked for. */
     private static final class Subject {
         private final int[] text;
+        private final LongConsumer meter;
 
         /** Code points that were compared one place after the other. */
         private long steps;
 
-        Subject(int[] text) {
+        Subject(int[] text, LongConsumer meter) {
+            this.meter = meter;
             this.text = text;
         }
 
@@ -158,6 +161,7 @@ public final class LikePattern {
                 length++;
             }
             steps += length;
+            meter.accept(length);
             if (steps > STEPS_MAX) {
                 throw new SqlException(
                         SqlState.STATEMENT_TOO_COMPLEX, "LIKE pattern is too complex");

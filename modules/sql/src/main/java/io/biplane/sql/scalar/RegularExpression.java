@@ -14,6 +14,7 @@ import io.biplane.sql.types.SqlType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 
@@ -38,6 +39,14 @@ public final class RegularExpression {
 
     /** That size times the length of the text. Our choice: seconds, far above any use. */
     private static final long STEPS_MAX = 200_000_000;
+
+    /** Characters that one call may read. Our choice: the longest text four times. */
+    private static final long READS_MAX = 64L << 20;
+
+    /** {@link Steps} for reading a character, and more for each unit of size. Our choice. */
+    private static final long READ_STEPS = 30;
+
+    private static final long SIZE_STEPS = 3;
 
     private static final String BOUNDARY = "\\[\\[:[<>]:]]";
 
@@ -76,21 +85,60 @@ public final class RegularExpression {
                 || operator == BinaryOperator.NOT_MATCH_ANY_CASE;
         int flags = Pattern.DOTALL | (isAnyCase ? Pattern.CASE_INSENSITIVE : 0);
         LastPattern last = new LastPattern();
-        return Function.infix(
+        return Function.meteredInfix(
                 operator.symbol(),
                 List.of(Kind.STRING),
                 SqlType.BOOL,
-                (text, pattern) -> last.compiled((String) pattern, flags)
-                                .matcher((String) text)
+                (a, steps) -> last.compiled((String) a[1], flags)
+                                .matcher((String) a[0], steps)
                                 .find()
                         != isNegated);
     }
 
     /** A pattern that is ready for texts. */
     record Compiled(String source, Pattern pattern, long size) {
-        Matcher matcher(String text) {
+        Matcher matcher(String text, LongConsumer steps) {
             requireAtMost(STEPS_MAX, size * text.length());
-            return pattern.matcher(text);
+            // For compiling it, whether or not the cache had it: other simulations share that.
+            steps.accept(READ_STEPS * size);
+            return pattern.matcher(new MeteredText(text, READ_STEPS + SIZE_STEPS * size, steps));
+        }
+    }
+
+    /** Charges for each character that is read. A search for all matches may read each often. */
+    private static final class MeteredText implements CharSequence {
+        private final String text;
+        private final long readSteps;
+        private final LongConsumer steps;
+        private long readCount;
+
+        MeteredText(String text, long readSteps, LongConsumer steps) {
+            this.text = text;
+            this.readSteps = readSteps;
+            this.steps = steps;
+        }
+
+        @Override
+        public char charAt(int index) {
+            // Also for expressions whose steps nobody counts, such as the default of a new column.
+            requireAtMost(READS_MAX, ++readCount);
+            steps.accept(readSteps);
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
         }
     }
 

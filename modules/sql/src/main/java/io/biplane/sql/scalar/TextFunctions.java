@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 
 /**
  * {@code split_part}, {@code md5} and {@code regexp_replace}. Source: PostgreSQL 15 manual §9.4.
@@ -30,12 +31,13 @@ final class TextFunctions {
     static List<Function> all() {
         Kind text = Kind.STRING;
         RegularExpression.LastPattern last = new RegularExpression.LastPattern();
-        Function.Body replace = a -> replace(
+        Function.Metered replace = (a, steps) -> replace(
                 last,
                 (String) a[0],
                 (String) a[1],
                 (String) a[2],
-                a.length > 3 ? (String) a[3] : "");
+                a.length > 3 ? (String) a[3] : "",
+                steps);
         return List.of(
                 of(
                         "split_part",
@@ -86,14 +88,16 @@ final class TextFunctions {
             String text,
             String pattern,
             String by,
-            String options) {
-        Matcher matcher = last.compiled(pattern, flags(options)).matcher(text);
+            String options,
+            LongConsumer steps) {
+        Matcher matcher = last.compiled(pattern, flags(options)).matcher(text, steps);
         StringBuilder replaced = new StringBuilder();
         int copied = 0;
         int from = 0;
         while (from <= text.length() && matcher.find(from)) {
             replaced.append(text, copied, matcher.start());
             substitute(by, matcher, replaced);
+            steps.accept(by.length());
             copied = matcher.end();
             boolean isEmpty = matcher.start() == copied;
             if (!options.contains("g") || isEmpty && copied == text.length()) {

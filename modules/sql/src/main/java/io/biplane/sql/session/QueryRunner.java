@@ -408,9 +408,15 @@ final class QueryRunner {
 
     private static Promise<PlanExecutor.Outcome> execute(
             PhysicalPlan.Action action, ExecContext context) {
-        return action instanceof PhysicalPlan.Read read
-                ? PlanExecutor.execute(read, context)
-                : ChangeExecutor.execute(action, context);
+        Promise<PlanExecutor.Outcome> run;
+        try {
+            run = action instanceof PhysicalPlan.Read read
+                    ? PlanExecutor.execute(read, context)
+                    : ChangeExecutor.execute(action, context);
+        } catch (SqlException failure) {
+            run = Promise.failed(failure.error());
+        }
+        return context.run().resources().paid(run);
     }
 
     private SqlError commitError(PhysicalPlan plan, CommitResult result) {

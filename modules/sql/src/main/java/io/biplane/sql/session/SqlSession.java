@@ -15,6 +15,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
+import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -356,8 +358,7 @@ public final class SqlSession {
 
     /** As {@link #cancel}, because {@link #statementTimeoutMillis} have passed. */
     public void timeOut() {
-        bounds.cancel(SqlError.of(
-                SqlState.QUERY_CANCELED, "query execution canceled due to statement timeout"));
+        bounds.cancel(Cancellation.TIMED_OUT);
     }
 
     /** How long a statement may run, 0 for ever. The caller keeps the time. */
@@ -388,7 +389,8 @@ public final class SqlSession {
         notices.clear();
         view.beginStatement();
         settings.statementBegins();
-        bounds.begin(variables.workmemBytes());
+        bounds.begin(
+                variables.workmemBytes(), TimeUnit.MILLISECONDS.toNanos(statementTimeoutMillis()));
         Promise<StatementResult> running;
         try {
             running = start.run();

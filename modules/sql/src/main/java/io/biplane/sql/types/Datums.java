@@ -9,6 +9,9 @@ import java.util.function.ToDoubleFunction;
 
 /** Values compared, hashed and printed, NULL included where that has a meaning. */
 public final class Datums {
+    /** A value of up to so many bytes is counted as part of its row or group. Our choice. */
+    public static final long SMALL_BYTES = 256;
+
     private Datums() {}
 
     /** Order of two values of one kind that are not NULL: the order of their keys. */
@@ -81,6 +84,9 @@ public final class Datums {
     public static long bytesOf(Object value) {
         if (value instanceof String text) {
             return 40 + text.length();
+        }
+        if (value instanceof BigDecimal number) {
+            return Math.max(16, number.precision() / 2);
         }
         return value instanceof Sized sized ? sized.heldBytes() : 16;
     }

@@ -130,11 +130,13 @@ public final class ArrayForms {
                 quantifier.position());
         Evaluator evaluator = Evaluator.of(test);
         boolean isAll = quantifier.isAll();
+        Function.Metered body =
+                (values, steps) -> test(evaluator, isAll, values, EvalContext.NONE.metered(steps));
         Function plain = Function.lenientInfix(
                 quantifier.operator().symbol() + (isAll ? " ALL" : " ANY"),
                 List.of(value, array),
                 SqlType.BOOL,
-                values -> test(evaluator, isAll, values, EvalContext.NONE));
+                body);
         return Scalars.any(test, Evaluator::isOfSession)
                 ? plain.inSession((values, session) ->
                         test(evaluator, isAll, values, EvalContext.of(session)))

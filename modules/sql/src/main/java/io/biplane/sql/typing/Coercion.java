@@ -12,7 +12,9 @@ import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SessionFunctions;
 import io.biplane.sql.scalar.SessionNeed;
+import io.biplane.sql.scalar.Steps;
 import io.biplane.sql.types.Conversion;
+import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
@@ -29,6 +31,9 @@ import java.util.function.IntUnaryOperator;
  * CockroachDB's numeric rules.
  */
 public final class Coercion {
+    /** What folding a call may take beyond copying its arguments. Our choice. */
+    private static final long FOLD_STEPS = 65_536;
+
     private final Parameters parameters;
 
     public Coercion(Parameters parameters) {
@@ -280,7 +285,8 @@ public final class Coercion {
 
     /**
      * {@code scalar} computed now if it has only constants below. One that fails is left as it is:
-     * it may stand in a branch that never runs.
+     * it may stand in a branch that never runs. So is a costly one, since planning can neither be
+     * cancelled nor count memory.
      */
     public static Scalar fold(Scalar scalar) {
         return Evaluator.isOfSession(scalar) ? scalar : fold(scalar, EvalContext.NONE);
@@ -294,8 +300,12 @@ public final class Coercion {
                 || !children.stream().allMatch(child -> child instanceof Scalar.Constant)) {
             return scalar;
         }
+        long givenBytes = children.stream()
+                .mapToLong(child -> Datums.bytesOf(((Scalar.Constant) child).value()))
+                .sum();
+        EvalContext bounded = context.metered(Steps.atMost(FOLD_STEPS + 2 * givenBytes));
         try {
-            Object value = Evaluator.of(scalar).evaluate(new Object[0], context);
+            Object value = Evaluator.of(scalar).evaluate(new Object[0], bounded);
             return new Scalar.Constant(value, scalar.type());
         } catch (SqlException onlyWhenReached) {
             return scalar;

@@ -30,7 +30,7 @@ class TextSearchTest {
                     Pattern.compile(pattern.replace('_', '.').replaceAll("(?<!\\\\)%", ".*"));
             assertThat(texts)
                     .as(pattern)
-                    .allMatch(text -> LikePattern.matches(text, pattern)
+                    .allMatch(text -> LikePattern.matches(text, pattern, Steps.UNCOUNTED)
                             == same.matcher(text).matches());
         }
     }

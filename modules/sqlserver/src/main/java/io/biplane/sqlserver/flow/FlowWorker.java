@@ -51,6 +51,9 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
     /** CPU time of this flow that the machine was charged for until now. */
     private long chargedNanos;
 
+    /** Complete when the flow goes on after its time slice. */
+    private Promise<Long> turn = Promise.ready(0L);
+
     private State state = State.IDLE;
 
     private enum State {
@@ -69,6 +72,11 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
 
     @TraceName("flow-worker.kv-answered")
     private record KvAnswered(BatchAnswer answer) implements Command {}
+
+    @TraceName("flow-worker.turn")
+    private enum Turn implements Command {
+        INSTANCE
+    }
 
     /**
      * What a worker is made from.
@@ -96,7 +104,7 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
         this.kv =
                 new KvPort(setup.kv(), context.messageAdapter(BatchAnswer.class, KvAnswered::new));
         kv.onSend(batch -> setup.services().reached(SqlStage.BATCH, batch, id));
-        this.resources = StatementResources.flow(work, setup.memory());
+        this.resources = StatementResources.flow(work, setup.memory(), this::takeTurns);
         this.source = FlowSource.of(
                 setup.request().spec(),
                 setup.plan(),
@@ -121,6 +129,7 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
         return ReceiveByClass.<Command>builder()
                 .onMessage(Told.class, told -> onCredit())
                 .onMessage(KvAnswered.class, this::onKvAnswered)
+                .onMessageEquals(Turn.INSTANCE, this::onTurn)
                 .onSignal(PostStop.class, stopped -> onPostStop())
                 .build();
     }
@@ -136,6 +145,19 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
         return orStopped();
     }
 
+    /** A flow that computes for long is charged for it, and can be stopped meanwhile. */
+    private Promise<Long> takeTurns(long rows) {
+        setup.services().charge(setup.costs().nanosOfComputedRows(rows));
+        turn = Promise.pending();
+        getContext().getSelf().tell(Turn.INSTANCE);
+        return turn;
+    }
+
+    private Behavior<Command> onTurn() {
+        turn.complete(0L);
+        return orStopped();
+    }
+
     private Behavior<Command> orStopped() {
         return state == State.ENDED ? Behaviors.stopped() : this;
     }
@@ -144,7 +166,7 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
         if (state == State.IDLE && credit > 0) {
             state = State.WORKING;
             reached(SqlStage.FLOW_WORK);
-            source.next().onComplete(this::onBatch);
+            resources.paid(source.next()).onComplete(this::onBatch);
         }
     }
 

@@ -9,7 +9,7 @@ import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.cost.SqlCostModel;
 
 import java.time.Duration;
-import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Lets others have their turn while a statement computes: it is charged for what it did, and goes
@@ -21,12 +21,10 @@ final class SessionTurns implements TimeSlice.Yielding {
     private final SqlCostModel costs;
     private final ActorRef<SessionProtocol.Command> session;
     private final Timers timers;
-    /**
-     * Number of the turn that is awaited; a message with another is of a statement that is over.
-     */
+    /** By the numbers of their turns; the gateway's flows of one statement may each have one. */
+    private final TreeMap<Long, Promise<Long>> waiting = new TreeMap<>();
+
     private long lastNumber;
-    /** Whoever goes on with that turn; empty when nobody has paused. */
-    private Optional<Promise<Long>> waiting = Optional.empty();
 
     SessionTurns(
             HostServices services,
@@ -43,8 +41,8 @@ final class SessionTurns implements TimeSlice.Yielding {
     public Promise<Long> yield(long rows) {
         services.charge(costs.nanosOfComputedRows(rows));
         Promise<Long> turn = Promise.pending();
-        waiting = Optional.of(turn);
-        session.tell(new SessionProtocol.Turn(++lastNumber));
+        waiting.put(++lastNumber, turn);
+        session.tell(new SessionProtocol.Turn(lastNumber));
         return turn;
     }
 
@@ -53,12 +51,8 @@ final class SessionTurns implements TimeSlice.Yielding {
         return timers.sleep(Duration.ofNanos(nanos));
     }
 
-    /** The message is there; one for a statement that was cancelled meanwhile is nobody's. */
+    /** The message is there; a statement that was cancelled meanwhile ignores it. */
     void onTurn(SessionProtocol.Turn turn) {
-        if (turn.number() == lastNumber) {
-            Optional<Promise<Long>> next = waiting;
-            waiting = Optional.empty();
-            next.ifPresent(promise -> promise.complete(turn.number()));
-        }
+        waiting.remove(turn.number()).complete(turn.number());
     }
 }
