@@ -184,7 +184,8 @@ class SwarmOtherProcessTest {
         leases.open(1);
         SwarmCoordinator.Work work = new SwarmCoordinator.Work(
                 "0.0.1-old",
-                new ToWorker.Order("o1", List.of(new ToWorker.File("a.yaml", SMALL)), List.of(), 1),
+                new ToWorker.Order(
+                        "o1", List.of(new ToWorker.File("a.yaml", SMALL, List.of())), List.of(), 1),
                 number -> new ToWorker.Job(number, 0, 1, Lineage.NONE),
                 leases);
         Heard heard = new Heard(new CopyOnWriteArrayList<>());

@@ -4,6 +4,7 @@ import io.biplane.checker.history.Visible;
 import io.biplane.cli.node.NodeCommand;
 import io.biplane.cli.swarm.SwarmCommand;
 import io.biplane.cli.swarm.WorkerCommand;
+import io.biplane.cli.sweep.SweepCommand;
 import io.biplane.cli.workload.WorkloadCommand;
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.scenario.language.schema.Suggestion;
@@ -161,6 +162,7 @@ public final class BiplaneCommand implements Runnable {
         commands.put("workload", new Entry(WorkloadCommand.class, WorkloadCommand::new));
         commands.put("node", new Entry(NodeCommand.class, NodeCommand::new));
         commands.put("replay", new Entry(ReplayCommand.class, ReplayCommand::new));
+        commands.put("sweep", new Entry(SweepCommand.class, SweepCommand::new));
         commands.put("swarm", new Entry(SwarmCommand.class, SwarmCommand::new));
         commands.put("worker", new Entry(WorkerCommand.class, WorkerCommand::new));
         commands.put("compare", new Entry(CompareCommand.class, CompareCommand::new));

@@ -62,7 +62,7 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         environment.timings().enter(Timings.Phase.LANGUAGE);
-        Optional<SeedList> many = seeds.map(RunCommand::seeds);
+        Optional<SeedList> many = seeds.map(SeedList::ofFlag);
         if (many.isPresent() && scenarioFlags.hasSeed()) {
             throw CommandFailure.usage("--seed and --seeds exclude each other");
         }
@@ -84,14 +84,6 @@ final class RunCommand implements Callable<Integer> {
             Problems.tellWhatSwarmsLeaveOut(scenarios, environment);
         }
         return many.isPresent() ? sweep(scenarios, many.get()) : runOnce(scenarios);
-    }
-
-    private static SeedList seeds(String text) {
-        try {
-            return SeedList.parse(text);
-        } catch (IllegalArgumentException wrong) {
-            throw CommandFailure.usage("--seeds: " + wrong.getMessage());
-        }
     }
 
     private int sweep(List<ScenarioFile> scenarios, SeedList many) {

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public final class WarmUp {
     private static final List<String> COMMANDS =
-            List.of("run", "replay", "report", "shrink", "swarm", "diff", "blame");
+            List.of("run", "replay", "report", "shrink", "swarm", "sweep", "diff", "blame");
 
     /** Those whose nodes keep their data on the heap; they need no argument. */
     private static final List<String> ON_THE_HEAP = List.of("demo", "exec", "lesson", "failover");

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
-/** Makes the runs of a swarm's order, as the process that gave it would. */
+/** Makes the runs of a swarm's or a sweep's order, as the process that gave it would. */
 final class OrderedRuns implements Simulator {
     private final CliEnvironment environment;
     /** Files that were read, by order and index. */
@@ -32,6 +33,7 @@ final class OrderedRuns implements Simulator {
         ToWorker.File named = order.files().get(job.file());
         try {
             ScenarioFile file = read(order, job.file());
+            boolean isSwarm = order.flags().contains(SwarmCommand.FLAG);
             Workers here = new Workers(
                     environment.engine().get(),
                     isOver,
@@ -39,11 +41,11 @@ final class OrderedRuns implements Simulator {
                     order.seedBudgetNanos(),
                     isOver);
             return here.one(new Workers.Job(
-                    named.path(),
+                    named.name(),
                     job.seed(),
                     job.drawsOf(),
                     () -> new RunHeader(
-                            file.swarming(job.drawsOf()).scenarios(job.seed()),
+                            (isSwarm ? file.swarming(job.drawsOf()) : file).scenarios(job.seed()),
                             named.path(),
                             "",
                             List.of())));
@@ -62,7 +64,9 @@ final class OrderedRuns implements Simulator {
         ScenarioFile known = files.get(key);
         if (known == null) {
             ToWorker.File file = order.files().get(index);
-            known = ScenarioFlags.of(order.flags()).parse(file.path(), file.text(), environment);
+            known = ScenarioFlags.of(Stream.concat(order.flags().stream(), file.flags().stream())
+                            .toList())
+                    .parse(file.path(), file.text(), environment);
             files.put(key, known);
         }
         return known;

@@ -13,6 +13,7 @@ import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.seeds.SeedList;
 import io.biplane.search.swarm.ClassBudget;
+import io.biplane.search.swarm.Visitors;
 
 import picocli.CommandLine.Option;
 
@@ -160,11 +161,7 @@ final class SwarmFlags {
 
     /** Where workers may join; empty when this process makes all runs. */
     Optional<HostPort> bind() {
-        try {
-            return bind.map(HostPort::parse);
-        } catch (IllegalArgumentException wrong) {
-            throw CommandFailure.usage("--bind: " + wrong.getMessage());
-        }
+        return bind.map(Visitors::address);
     }
 
     /** Whether later runs are made of what earlier ones have reached. */

@@ -32,8 +32,18 @@ public interface ToWorker {
      * A scenario file.
      *
      * @param path as the user of the swarm gave it
+     * @param flags that apply to this file alone, such as the value of a sweep
      */
-    record File(String path, String text) {}
+    record File(String path, String text, List<String> flags) {
+        public File {
+            flags = List.copyOf(flags);
+        }
+
+        /** Identifies the file in results. */
+        public String name() {
+            return flags.isEmpty() ? path : path + " " + String.join(" ", flags);
+        }
+    }
 
     /** Runs to make, in this order. */
     record Lease(String order, List<Job> jobs) implements Sent {

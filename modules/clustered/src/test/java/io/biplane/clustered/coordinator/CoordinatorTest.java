@@ -35,8 +35,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** A coordinator and a worker that does as the test says, over sockets. */
 class CoordinatorTest {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
-    private static final ToWorker.Order ORDER =
-            new ToWorker.Order("o1", List.of(new ToWorker.File("a.yaml", "")), List.of(), 1);
+    private static final ToWorker.Order ORDER = new ToWorker.Order(
+            "o1", List.of(new ToWorker.File("a.yaml", "", List.of())), List.of(), 1);
     private static final List<ToWorker.Job> JOBS = List.of(
             new ToWorker.Job(0, 0, 1, Lineage.NONE),
             new ToWorker.Job(1, 0, 2, Lineage.NONE),

@@ -36,8 +36,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** What a worker has made outlives its process, until the coordinator has it. */
 class SpoolTest {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
-    private static final ToWorker.Order ORDER =
-            new ToWorker.Order("o1", List.of(new ToWorker.File("a.yaml", "")), List.of(), 1);
+    private static final ToWorker.Order ORDER = new ToWorker.Order(
+            "o1", List.of(new ToWorker.File("a.yaml", "", List.of())), List.of(), 1);
 
     private final List<Integer> simulated = new CopyOnWriteArrayList<>();
 

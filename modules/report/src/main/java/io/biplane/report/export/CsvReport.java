@@ -108,23 +108,16 @@ public final class CsvReport implements ReportWriter {
                 String kind, String name, String scope, String unit, String value, String outcome) {
             text.append(String.join(
                             ",",
-                            cell(scenario),
+                            SpreadsheetText.csv(scenario),
                             String.valueOf(seed),
-                            cell(variant),
+                            SpreadsheetText.csv(variant),
                             kind,
-                            cell(name),
-                            cell(scope),
+                            SpreadsheetText.csv(name),
+                            SpreadsheetText.csv(scope),
                             unit,
                             value,
                             outcome))
                     .append('\n');
-        }
-
-        private static String cell(String raw) {
-            String shown = SpreadsheetText.of(raw);
-            return shown.contains(",") || shown.contains("\"")
-                    ? "\"" + shown.replace("\"", "\"\"") + "\""
-                    : shown;
         }
 
         private static String word(Enum<?> value) {

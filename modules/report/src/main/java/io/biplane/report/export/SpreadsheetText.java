@@ -24,4 +24,12 @@ public final class SpreadsheetText {
         String line = Visible.line(text);
         return UNSAFE_START.matcher(line).lookingAt() ? "'" + line : line;
     }
+
+    /** The same as a field of a CSV file, in quotes where it needs them. */
+    public static String csv(String text) {
+        String shown = of(text);
+        return shown.contains(",") || shown.contains("\"")
+                ? "\"" + shown.replace("\"", "\"\"") + "\""
+                : shown;
+    }
 }

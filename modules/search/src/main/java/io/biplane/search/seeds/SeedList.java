@@ -1,5 +1,7 @@
 package io.biplane.search.seeds;
 
+import io.biplane.search.process.CommandFailure;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -51,6 +53,19 @@ public record SeedList(String text, List<Long> seeds) {
             }
         }
         return new SeedList(spelled(seeds), new ArrayList<>(seeds));
+    }
+
+    /**
+     * Reads the value of {@code --seeds}.
+     *
+     * @throws CommandFailure says what is wrong and what to write
+     */
+    public static SeedList ofFlag(String text) {
+        try {
+            return parse(text);
+        } catch (IllegalArgumentException wrong) {
+            throw CommandFailure.usage("--seeds: " + wrong.getMessage());
+        }
     }
 
     private static String spelled(TreeSet<Long> seeds) {

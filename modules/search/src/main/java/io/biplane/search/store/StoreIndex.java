@@ -29,7 +29,9 @@ final class StoreIndex {
 
     /** Files that say how it ended, and the page that shows it. */
     private static final List<List<String>> KINDS = List.of(
-            List.of("results.json", "report.html"), List.of("summary.json", "summary.html"));
+            List.of("results.json", "report.html"),
+            List.of("summary.json", "summary.html"),
+            List.of("sweep.json", "sweep.html"));
 
     private static final JsonFactory JSON = new JsonFactory();
 

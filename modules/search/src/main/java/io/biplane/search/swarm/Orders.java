@@ -65,14 +65,18 @@ public record Orders(List<ScenarioFile> files, List<Long> seeds) {
      */
     public ToWorker.Order order(
             String build, List<String> flags, long seedBudgetNanos, boolean explores) {
-        List<ToWorker.File> texts = files.stream()
-                .map(file -> new ToWorker.File(file.file(), file.text()))
-                .toList();
+        List<ToWorker.File> texts =
+                files.stream().map(file -> forWorkers(file, List.of())).toList();
         String id = id(build, flags, explores, paths());
         List<String> all = new ArrayList<>(flags);
         // What is drawn when a file is read, as it was here.
         all.addAll(List.of("--seed", String.valueOf(files.get(0).seed())));
         return new ToWorker.Order(id, texts, all, seedBudgetNanos);
+    }
+
+    /** A file as a worker gets it, with the flags that apply to it alone. */
+    public static ToWorker.File forWorkers(ScenarioFile file, List<String> flags) {
+        return new ToWorker.File(file.file(), file.text(), flags);
     }
 
     /** The id that the swarm has with its files at these paths, one for each. */

@@ -66,6 +66,15 @@ public final class Visitors implements Results, AutoCloseable {
         this.isBroken = isBroken;
     }
 
+    /** Reads the value of {@code --bind}. */
+    public static HostPort address(String flag) {
+        try {
+            return HostPort.parse(flag);
+        } catch (IllegalArgumentException wrong) {
+            throw CommandFailure.usage("--bind: " + wrong.getMessage());
+        }
+    }
+
     /** Refuses a swarm in which no worker could take part, before it has a folder. */
     public static void check(HostPort bind, ToWorker.Order order) {
         int orderBytes = Json.write(order).getBytes(StandardCharsets.UTF_8).length;

@@ -1,0 +1,84 @@
+package io.biplane.report.sweep;
+
+import io.biplane.runner.sweep.FailureClass;
+import io.biplane.runner.sweep.SeedRun;
+import io.biplane.runner.sweep.ValueSweep;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The table of a sweep over values, for the console and the page: one row per value. */
+@NullMarked
+public final class ValueTable {
+    private ValueTable() {}
+
+    /** A heading and one cell per value. */
+    public record Column(String heading, List<String> cells) {}
+
+    /** The file's thresholds, then the errors, p99 and longest outage of each load. */
+    public static List<ValueSweep.Series> shown(ValueSweep sweep) {
+        List<ValueSweep.Series> all = sweep.series();
+        return all.stream()
+                .filter(series -> series.isExpected()
+                        || series.isMain()
+                                && all.stream().noneMatch(other -> isBoundOn(other, series)))
+                .toList();
+    }
+
+    /** A threshold without a scope has the same values as the measure. */
+    private static boolean isBoundOn(ValueSweep.Series threshold, ValueSweep.Series measure) {
+        List<String> words = List.of(threshold.name().split(" "));
+        return words.size() == 3 && words.getFirst().equals(measure.name());
+    }
+
+    /** The values themselves. */
+    public static Column values(ValueSweep sweep) {
+        return column("value", sweep, ValueSweep.Point::value);
+    }
+
+    /** How many seeds of each value passed. */
+    public static Column passed(ValueSweep sweep) {
+        return column(
+                "seeds passed",
+                sweep,
+                point -> point.runs().share(SeedRun.Ending.PASSED).count() + " of "
+                        + point.runs().seedCount());
+    }
+
+    /** The worst failure of each value. */
+    public static Column failures(ValueSweep sweep) {
+        return column(
+                "worst failure",
+                sweep,
+                point -> point.failure()
+                        .map(FailureClass::toString)
+                        .or(() -> point.hasPassed() ? Optional.of("") : Optional.empty())
+                        .orElseGet(() -> point.runs().verdict().toLowerCase(Locale.ROOT)));
+    }
+
+    /** One column per shown metric and variant. */
+    public static List<Column> metrics(ValueSweep sweep) {
+        List<Column> columns = new ArrayList<>();
+        for (ValueSweep.Series series : shown(sweep)) {
+            series.lines()
+                    .forEach((variant, values) -> columns.add(new Column(
+                            series.name()
+                                    + (variant.isEmpty()
+                                                    || series.name().endsWith(" with " + variant)
+                                            ? ""
+                                            : " with " + variant),
+                            values.stream().map(series::text).toList())));
+        }
+        return columns;
+    }
+
+    private static Column column(
+            String heading, ValueSweep sweep, Function<ValueSweep.Point, String> cell) {
+        return new Column(heading, sweep.points().stream().map(cell).toList());
+    }
+}
