@@ -11,7 +11,7 @@
  * command is ended.
  *
  * <p>The module's tests use the same machinery for one bug a delivered scenario
- * (docs/scenario-mutations.md).
+ * (docs/validation.md).
  *
  * <p>Thread and time: a thread a bug; budgets are processor time of its process.
  */

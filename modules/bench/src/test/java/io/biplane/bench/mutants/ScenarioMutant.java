@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param scenario below {@code scenarios/}, without ending
  * @param variant label of the variant that is run; empty: all
- * @param broken as {@code docs/scenario-mutations.md} has it
+ * @param broken the change, in words
  * @param changes of sources
  * @param fails each is found in some line of the run
  */
