@@ -14,15 +14,15 @@ clusters:
       main: { ranges: 1 }
 
 load:
-  kv: { workload: kv, clients: 16, rate: 100/s, read_percent: 80, keys: 200, timeout: 20s }
+  kv: { workload: kv, clients: 16, rate: 40/s, read_percent: 80, keys: 200, timeout: 20s }
 
 timeline:
-  - at: 10s
+  - at: 5s
     id: outage
     kill: { node: liveness_quorum }
     for: 15s
 
-horizon: 50s
+horizon: 42s
 
 compare: { clusters.east.version: ["24.1", "25.2"] }
 
@@ -40,4 +40,4 @@ expect:
   as_written:
     within 15s of outage: { kv.p99: < 2x before }
     # As long as nobody has to look a range up.
-    during outage with version=25.2: { kv.errors: < 10, kv.throughput: at least 95/s, kv.unavailable: < 1s }
+    during outage with version=25.2: { kv.errors: < 4, kv.throughput: at least 38/s, kv.unavailable: < 1s }

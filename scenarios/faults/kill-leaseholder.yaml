@@ -17,15 +17,15 @@ clusters:
 
 load:
   # One operation a second each: whenever the range is back, somebody is about to ask.
-  kv: { workload: kv, clients: 100, rate: 100/s, read_percent: 50, keys: 200, timeout: 20s }
+  kv: { workload: kv, clients: 50, rate: 50/s, read_percent: 50, keys: 200, timeout: 20s }
 
 timeline:
-  - at: 10s
+  - at: 5s
     id: crash
     kill: { node: leaseholder(main.kv) }
     for: 15s
 
-horizon: 40s
+horizon: 32s
 
 compare: { clusters.east.version: ["24.1", "25.2"] }
 

@@ -16,7 +16,7 @@ clusters:
       main: { ranges: 1 }
 
 load:
-  kv: { workload: kv, clients: 10, rate: 50/s, read_percent: 0, keys: 200, timeout: 5s }
+  kv: { workload: kv, clients: 10, rate: 20/s, read_percent: 0, keys: 200, timeout: 5s }
 
 timeline:
   # Both sides of the cut shall reach the liveness range.
@@ -35,7 +35,7 @@ timeline:
     partition: { between: [[leader(main.kv)], [leaseholder(main.kv)]] }
     for: 20s
 
-horizon: 50s
+horizon: 46s
 
 compare: { clusters.east.version: ["24.1", "25.2"] }
 

@@ -13,15 +13,15 @@ clusters:
       main: { ranges: 1 }
 
 load:
-  kv: { workload: kv, clients: 10, rate: 100/s, read_percent: 50, keys: 200, timeout: 20s }
+  kv: { workload: kv, clients: 10, rate: 30/s, read_percent: 50, keys: 200, timeout: 20s }
 
 timeline:
-  - at: 10s
+  - at: 5s
     id: mute
     one_way: { from: leaseholder(main.kv), to: others }
     for: 20s
 
-horizon: 50s
+horizon: 42s
 
 lockstep: true
 

@@ -19,7 +19,7 @@ load:
   kv: { workload: kv, clients: 40, rate: 300/s, read_percent: 20, keys: 200, timeout: 8s }
 
 timeline:
-  - at: 10s
+  - at: 4s
     id: outage
     power_off: { node: leaseholder(main.kv) }
     for: 12s
@@ -29,7 +29,7 @@ timeline:
     power_off: { node: all_nodes }
     for: 5s
 
-horizon: 62s
+horizon: 52s
 
 lockstep: true
 

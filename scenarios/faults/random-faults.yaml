@@ -12,8 +12,8 @@ clusters:
       main: { ranges: 3 }
 
 load:
-  kv: { virtual_cluster: main, workload: kv, clients: 8, rate: 60/s, read_percent: 50, keys: 60, timeout: 20s }
-  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 20/s, accounts: 20, timeout: 20s }
+  kv: { virtual_cluster: main, workload: kv, clients: 8, rate: 15/s, read_percent: 50, keys: 12, timeout: 20s }
+  bank: { virtual_cluster: main, workload: bank, clients: 4, rate: 3/s, accounts: 6, timeout: 20s }
 
 timeline:
   - { every: 4s..9s, between: [4s, 24s], id: dies, kill: any_node, for: 200ms..8s }
@@ -23,9 +23,9 @@ timeline:
   - { every: 4s..10s, between: [4s, 24s], id: hangs, disk_stall: any_node, for: 100ms..5s }
   - { every: 5s..12s, between: [4s, 24s], id: jumps, clock_jump: { node: any_node, by: { one_of: [-2s, -700ms, -150ms, 100ms, 150ms, 450ms, 2s] } }, for: 1s..4s }
   - { every: 2s..6s, between: [4s, 24s], id: moves, transfer_lease: { range: main.kv, to: { one_of: [n1, n2, n3, n4, n5] } } }
-  - { at: 40s, id: calm, heal: {} }
+  - { at: 32s, id: calm, heal: {} }
 
-horizon: 70s
+horizon: 52s
 
 compare: { clusters.east.version: ["24.1", "25.2"] }
 

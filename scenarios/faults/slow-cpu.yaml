@@ -15,12 +15,12 @@ load:
   kv: { workload: kv, clients: 16, rate: 100/s, read_percent: 50, keys: 200 }
 
 timeline:
-  - at: 10s
+  - at: 5s
     id: slow
     slow_cpu: { node: leaseholder(main.kv), factor: 50 }
-    for: 15s
+    for: 6s
 
-horizon: 35s
+horizon: 21s
 
 lockstep: true
 

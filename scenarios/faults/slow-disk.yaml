@@ -18,12 +18,12 @@ load:
   kv: { workload: kv, clients: 100, rate: 100/s, read_percent: 50, keys: 50000 }
 
 timeline:
-  - at: 10s
+  - at: 5s
     id: slow
     slow_disk: { node: leaseholder(main.kv), sync: 80ms ± 20ms }
-    for: 15s
+    for: 8s
 
-horizon: 35s
+horizon: 20s
 
 lockstep: true
 

@@ -18,11 +18,11 @@ load:
   other: { virtual_cluster: second, workload: kv, clients: 10, rate: 50/s, keys: 200 }
 
 timeline:
-  - at: 10s
+  - at: 4s
     id: crash
     crash_sql_server: { node: leaseholder(main.kv), virtual_cluster: main }
 
-horizon: 30s
+horizon: 16s
 
 lockstep: true
 

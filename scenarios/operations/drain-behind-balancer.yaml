@@ -17,14 +17,14 @@ network: { clients: 10ms }
 balancer: { check_interval: 2s, redispatch: false }
 
 load:
-  kv: { workload: kv, clients: 50, rate: 500/s, read_percent: 80, keys: 200 }
+  kv: { workload: kv, clients: 20, rate: 200/s, read_percent: 80, keys: 200 }
 
 timeline:
-  - { at: 10s, id: patient, drain: { node: n3 } }
-  - { at: 35s, id: at-once, set_setting: { virtual_cluster: main, setting: server.shutdown.initial_wait, value: 0s } }
-  - { at: 40s, id: hasty, drain: { node: n4 } }
+  - { at: 3s, id: patient, drain: { node: n3 } }
+  - { at: 20s, id: at-once, set_setting: { virtual_cluster: main, setting: server.shutdown.initial_wait, value: 0s } }
+  - { at: 23s, id: hasty, drain: { node: n4 } }
 
-horizon: 55s
+horizon: 34s
 
 compare: { balancer.check_interval: [2s, 5s] }
 

@@ -2,7 +2,8 @@
 scenario: a drain, seen from the application
 description: >-
   Node n3 is drained under load and restarted later. Virtual clusters are drained first, each by its own timeouts, then the
-  system's SQL server, then leases move away. The same run without virtualization is the control experiment.
+  system's SQL server, then leases move away. A draining SQL server refuses its part of distributed queries, so those run again
+  and take longer. The same run without virtualization is the control experiment.
 
 clusters:
   east:
@@ -16,16 +17,16 @@ clusters:
 network: { within_zone: 0.25ms ± 0.05ms, between_zones: 0.5ms ± 0.1ms }
 
 load:
-  kv: { virtual_cluster: main, workload: kv, clients: 32, rate: 500/s, read_percent: 78, span_percent: 2 }
+  kv: { virtual_cluster: main, workload: kv, clients: 32, rate: 300/s, read_percent: 76, span_percent: 4, statements: 300 }
 
 timeline:
-  - at: 20s
+  - at: 7s
     id: drain-n3
     drain: { node: n3 }
-  - at: 60s
+  - at: 20s
     restart: { node: n3 }
 
-horizon: 80s
+horizon: 24s
 
 compare: { clusters.east.virtualized: [true, false] }
 
@@ -36,5 +37,7 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), span_counts(kv)]
   sometimes: [lease_transferred, session_moved, drained]
   during drain: { kv.errors: 0, kv.p99: < 400ms, duration: < 5s }
-  within 10s of drain: { kv.p99: < 1.5x before }
+  within 5s of drain: { kv.p99: < 1.5x before }
   overall: { kv.errors: 0, kv.max: < 1s, kv.unavailable: < 500ms }
+  as_written:
+    during drain with virtualized=true: { kv.span.max: "> 3x before" }

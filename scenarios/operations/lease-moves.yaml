@@ -17,11 +17,11 @@ load:
 
 timeline:
   - every: 1s
-    between: [10s, 20s]
+    between: [4s, 14s]
     id: move
     transfer_lease: { range: main.kv/1, to: follower(main.kv/1) }
 
-horizon: 30s
+horizon: 19s
 
 lockstep: true
 

@@ -14,7 +14,7 @@ clusters:
     settings: { cluster.auto_upgrade.enabled: false }
 
 load:
-  kv: { workload: kv, clients: 10, rate: 100/s, read_percent: 50, keys: 200, timeout: 20s }
+  kv: { workload: kv, clients: 10, rate: 40/s, read_percent: 50, keys: 200, timeout: 20s }
 
 timeline:
   - { at: 5s, id: binaries, upgrade_binary: { node: all_nodes, version: "25.2" } }

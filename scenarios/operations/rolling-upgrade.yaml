@@ -14,8 +14,8 @@ clusters:
     settings: { cluster.auto_upgrade.enabled: false }
 
 load:
-  kv: { workload: kv, clients: 16, rate: 150/s, read_percent: 78, span_percent: 2, keys: 500 }
-  bank: { workload: bank, clients: 4, rate: 20/s, accounts: 20, max_transfer: 1000000 }
+  kv: { workload: kv, clients: 16, rate: 40/s, read_percent: 76, span_percent: 4, keys: 500 }
+  bank: { workload: bank, clients: 4, rate: 4/s, accounts: 20, max_transfer: 1000000 }
 
 timeline:
   - { at: 8s, id: n1-new, upgrade_binary: { node: n1, version: "24.1" } }

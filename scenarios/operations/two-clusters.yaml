@@ -21,16 +21,16 @@ clusters:
 network: { between_clusters: 20ms ± 2ms }
 
 load:
-  orders: { cluster: east, workload: kv, clients: 4, rate: 40/s, read_percent: 50, keys: 100 }
-  reports: { cluster: west, workload: kv, clients: 4, rate: 40/s, read_percent: 50, keys: 100 }
+  orders: { cluster: east, workload: kv, clients: 4, rate: 15/s, read_percent: 50, keys: 100 }
+  reports: { cluster: west, workload: kv, clients: 4, rate: 15/s, read_percent: 50, keys: 100 }
 
 timeline:
-  - at: 10s
+  - at: 5s
     id: outage
     kill: leaseholder(east.main.orders)
     for: 15s
 
-horizon: 40s
+horizon: 28s
 
 lockstep: true
 

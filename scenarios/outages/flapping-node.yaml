@@ -14,7 +14,7 @@ clusters:
       main: { ranges: 40 }
 
 load:
-  kv: { workload: kv, clients: 16, rate: 60/s, read_percent: 50, keys: 400, timeout: 30s }
+  kv: { workload: kv, clients: 16, rate: 24/s, read_percent: 50, keys: 400, timeout: 30s }
 
 timeline:
   - { at: 3s, id: first, kill: n3, for: 8s }

@@ -21,7 +21,7 @@ clusters:
       system.liveness: { nodes: [n1, n2, n3, n4, n5], lease: n3 }
 
 load:
-  kv: { workload: kv, clients: 10, rate: 50/s, read_percent: 50, keys: 100, timeout: 20s }
+  kv: { workload: kv, clients: 10, rate: 24/s, read_percent: 50, keys: 100, timeout: 20s }
 
 timeline:
   - { at: 5s, id: bridge, partition: { between: [n1, n2, [n4, n5]] }, for: 30s }

@@ -16,7 +16,7 @@ clusters:
       main: { ranges: 1 }
 
 load:
-  kv: { workload: kv, clients: 14, rate: 50/s, read_percent: 50, keys: 100, timeout: 30s }
+  kv: { workload: kv, clients: 14, rate: 24/s, read_percent: 50, keys: 100, timeout: 30s }
 
 timeline:
   - at: 5s

@@ -16,7 +16,7 @@ clusters:
     replicas: { main.kv: [n5, n6, n7], system.liveness: [n1, n2, n3, n4, n5] }
 
 load:
-  kv: { workload: kv, clients: 12, rate: 50/s, read_percent: 50, keys: 100, timeout: 20s }
+  kv: { workload: kv, clients: 12, rate: 24/s, read_percent: 50, keys: 100, timeout: 20s }
 
 timeline:
   - { at: 8s, id: crash, kill: { node: leaseholder(system.liveness) }, for: 15s }

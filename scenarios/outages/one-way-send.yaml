@@ -15,7 +15,7 @@ clusters:
       main: { ranges: 1 }
 
 load:
-  kv: { workload: kv, clients: 20, rate: 50/s, read_percent: 50, keys: 200, timeout: 60s }
+  kv: { workload: kv, clients: 20, rate: 24/s, read_percent: 50, keys: 200, timeout: 60s }
 
 timeline:
   - { at: 5s, id: send, one_way: { from: leaseholder(main.kv), to: others }, for: 20s }

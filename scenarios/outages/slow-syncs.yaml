@@ -16,7 +16,7 @@ clusters:
     replicas: { main.kv: [n3, n4, n5], system.liveness: [n1, n2, n3, n4, n5] }
 
 load:
-  kv: { workload: kv, clients: 16, rate: 60/s, read_percent: 50, keys: 200, timeout: 30s }
+  kv: { workload: kv, clients: 16, rate: 24/s, read_percent: 50, keys: 200, timeout: 30s }
 
 timeline:
   - { at: 5s, id: slow, slow_disk: { node: leaseholder(main.kv), sync: 100ms }, for: 25s }
