@@ -26,9 +26,10 @@ import java.util.function.Predicate;
  *
  * @param orders numbers of the runs
  * @param every the last of how many runs; 1 or more
+ * @param limit how many at most; the latest are taken, which the most runs have preceded
  * @param process that makes them
  */
-record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess process) {
+record Repetition(ToWorker.Order order, Orders orders, int every, int limit, FreshProcess process) {
     /**
      * The runs, with what another process saw.
      *
@@ -85,6 +86,9 @@ record Repetition(ToWorker.Order order, Orders orders, int every, FreshProcess p
             return chosen.headMap(chosen.firstKey(), true);
         }
         chosen.keySet().removeIf(isDue.negate());
+        while (chosen.size() > limit) {
+            chosen.pollLastEntry();
+        }
         return chosen;
     }
 

@@ -89,11 +89,10 @@ final class SwarmFlags {
     @Option(
             names = "--repeat",
             paramLabel = "N",
-            defaultValue = "20",
             description =
                     "Repeat every Nth run in another process and compare the traces; 0 turns this"
-                            + " off. Default: 20.")
-    private int repeat;
+                            + " off. Default: every 20th, up to 3 runs.")
+    private Optional<Integer> repeat = Optional.empty();
 
     @Option(
             names = "--gate",
@@ -171,10 +170,16 @@ final class SwarmFlags {
 
     /** The last of how many runs is made again in another process; 0: none is. */
     int repeatEvery() {
-        if (repeat < 0) {
-            throw CommandFailure.usage("--repeat has to be 0 or more, is " + repeat);
+        int every = repeat.orElse(20);
+        if (every < 0) {
+            throw CommandFailure.usage("--repeat has to be 0 or more, is " + every);
         }
-        return repeat;
+        return every;
+    }
+
+    /** How many runs are repeated at most, besides the failures. */
+    int repeatLimit() {
+        return repeat.isPresent() ? Integer.MAX_VALUE : 3;
     }
 
     /** Folder of the swarm to go on with. */
@@ -193,9 +198,14 @@ final class SwarmFlags {
      * three times as long for one. A gate has none, as it needs all its runs.
      */
     long reservedNanos() {
-        return gate || budget.isEmpty() || repeatEvery() == 0
-                ? 0
-                : budgetNanos() / (repeatEvery() + 3L) * 3;
+        if (gate || budget.isEmpty() || repeatEvery() == 0) {
+            return 0;
+        }
+        long share = budgetNanos() / (repeatEvery() + 3L) * 3;
+        // Three runs take no longer in a long search than in a short one.
+        return repeat.isPresent()
+                ? share
+                : Math.min(share, seedBudgetNanos() + FreshProcess.SPARE_NANOS);
     }
 
     /** Refuses now what would be found wrong only when all is over. */

@@ -369,7 +369,11 @@ final class SwarmRunner {
             return runs;
         }
         return new Repetition(
-                        plan.order(), plan.orders(), flags.repeatEvery(), new FreshProcess(isOver))
+                        plan.order(),
+                        plan.orders(),
+                        flags.repeatEvery(),
+                        flags.repeatLimit(),
+                        new FreshProcess(isOver))
                 .of(runs, folder.path().resolve("repeated"), threads, environment.err());
     }
 
