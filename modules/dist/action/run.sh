@@ -128,6 +128,20 @@ finish() {
     exit "$1"
 }
 
+# The launcher builds on first use. That needs a newer Maven than GitHub's runners have, so theirs downloads one.
+# It runs in an empty folder, where the workspace's pom.xml and .mvn do not apply.
+if [ -z "${BIPLANE:-}" ]; then
+    maven=3.10.3
+    tools=$(mktemp -d "${RUNNER_TEMP:-/tmp}/biplane-maven.XXXXXX")
+    (
+        cd "$tools" &&
+            mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy \
+                "-Dartifact=org.apache.maven:apache-maven:$maven:tar.gz:bin" -DoutputDirectory=. &&
+            tar xzf "apache-maven-$maven-bin.tar.gz"
+    ) || die "cannot download Maven $maven with the runner's mvn; install any Maven 3.9 or newer, or set BIPLANE to an unpacked release"
+    PATH=$tools/apache-maven-$maven/bin:$PATH
+fi
+
 # A swarm would draw other faults, conditions and seeds than those that showed the bug.
 undecided=0
 for file in ${REGRESSIONS:-}; do

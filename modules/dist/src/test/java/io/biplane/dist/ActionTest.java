@@ -75,6 +75,13 @@ class ActionTest {
                         "CODE", String.valueOf(code)));
     }
 
+    private void script(String name, String text) throws Exception {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        assertThat(Files.writeString(file, "#!/bin/sh\n" + text).toFile().setExecutable(true))
+                .isTrue();
+    }
+
     private List<String> asked() throws Exception {
         return Files.readAllLines(folder.resolve("asked"));
     }
@@ -424,19 +431,30 @@ class ActionTest {
 
     /** Where GitHub has checked this repository out, and the workspace cannot be written. */
     @Test
-    void when_noCommandIsNamed_then_thatOfItsRepositoryRuns_andALostCorpusOnlyWarns()
+    void when_noCommandIsNamed_then_itsRepositoryIsBuiltWithANewMaven_andALostCorpusOnlyWarns()
             throws Exception {
         Path home = Files.createDirectories(folder.resolve("checkout/modules/dist/action"));
         Files.copy(Path.of("action/run.sh"), home.resolve("run.sh"));
-        Path command = Files.writeString(
-                folder.resolve("checkout/biplane"),
-                "#!/bin/sh\necho 7 >\"$RUNNER_TEMP/biplane/swarm-corpus.tsv\"\n");
-        assertThat(command.toFile().setExecutable(true)).isTrue();
+        script("checkout/biplane", "mvn -v\necho 7 >\"$RUNNER_TEMP/biplane/swarm-corpus.tsv\"\n");
+        // The runner's Maven packs the artifact that it is asked to download.
+        script("bin/mvn", """
+                [ "$1" != -v ] || exec echo 'builds with 3.9'
+                version=$(echo "$@" | sed 's/.*apache-maven:\\([0-9.]*\\):tar.gz:bin.*/\\1/')
+                mkdir -p "made/apache-maven-$version/bin"
+                printf '#!/bin/sh\\necho builds with %s\\n' "$version" >"made/apache-maven-$version/bin/mvn"
+                chmod -R +x made
+                tar czf "apache-maven-$version-bin.tar.gz" -C made .
+                """);
 
         Action.Ended ended = action.run(
                 Map.of("scenarios", "scenarios/a.yaml", "corpus", "scenarios/a.yaml/seeds"),
-                Map.of("GITHUB_ACTION_PATH", home.toString()));
+                Map.of(
+                        "GITHUB_ACTION_PATH",
+                        home.toString(),
+                        "PATH",
+                        folder.resolve("bin") + ":" + System.getenv("PATH")));
 
+        assertThat(ended.log()).contains("builds with 3.10.");
         assertThat(ended.code()).as(ended.log()).isZero();
         assertThat(ended.log()).contains("::warning::the corpus scenarios/a.yaml/seeds cannot be");
     }
