@@ -71,7 +71,7 @@
               <target>
                 <property name="lib" value="${project.build.directory}/lib"/>
                 <property name="picocli" value="${lib}/picocli-${picocli.version}.jar"/>
-                <copy file="src/main/start/training.yaml" todir="${lib}/start"/>
+                <copy todir="${lib}/start" overwrite="true"><fileset dir="src/main/start"/></copy>
                 <exec executable="${java.home}/bin/java" failonerror="true">
                   <arg line="${jvm.opens} -XX:TieredStopAtLevel=1"/>
                   <arg value="-cp"/><arg value="${lib}/${project.build.finalName}.jar"/>

@@ -8,7 +8,7 @@ RUN mv /opt/biplane-${VERSION} /opt/biplane
 
 FROM ${JAVA}
 COPY --from=unpacked /opt/biplane /opt/biplane
-# The archive of classes is part of the image: a container's own folder for caches is gone with it.
+# The AOT cache is part of the image, because a container's own cache folder is deleted with it.
 ENV XDG_CACHE_HOME=/opt/biplane/cache
 RUN BIPLANE_CLASS_ARCHIVE=wait /opt/biplane/biplane --version
 ENV BIPLANE_CLASS_ARCHIVE=off

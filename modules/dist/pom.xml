@@ -129,7 +129,7 @@
                     <delete dir="${project.build.directory}/runtime"/>
                     <exec executable="${java.home}/bin/jlink" failonerror="true">
                       <arg value="--add-modules"/><arg value="${runtime.modules}"/>
-                      <!-- By which the launcher knows whose archive of classes fits. -->
+                      <!-- By which the launcher knows the version, and which AOT cache fits. -->
                       <arg value="--release-info"/><arg value="${java.home}/release"/>
                       <arg value="--generate-cds-archive"/><arg value="--no-header-files"/><arg value="--no-man-pages"/>
                       <arg value="--output"/><arg value="${project.build.directory}/runtime"/>

@@ -5,6 +5,7 @@ import io.biplane.cli.start.WarmUp;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.ExitCode;
+import io.biplane.search.process.FreshJvm;
 import io.biplane.search.process.Interruption;
 import io.biplane.search.process.Timings;
 
@@ -25,8 +26,18 @@ import java.util.TreeMap;
 public final class Main {
     private Main() {}
 
-    /** Runs the command and ends the process with its code. */
-    public static void main(String[] arguments) {
+    /** Runs the command, or the class that {@link FreshJvm#PROGRAM} names. */
+    public static void main(String[] arguments) throws Throwable {
+        String program = System.clearProperty(FreshJvm.PROGRAM);
+        if (program == null) {
+            runCommand(arguments);
+        } else {
+            FreshJvm.runMain(program, arguments);
+        }
+    }
+
+    /** Ends the process with the command's exit code. */
+    private static void runCommand(String[] arguments) {
         long beganAtMillis = System.currentTimeMillis();
         WarmUp warmUp = WarmUp.begin(arguments);
         // The user's locale changes nothing: numbers are printed one way, and Chronicle Map writes

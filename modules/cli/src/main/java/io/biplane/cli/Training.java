@@ -10,9 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * What the launcher runs once at the end of a build, so that the virtual machine archives the
- * classes that users need first: help, a scenario's check, its run with reports, and a demo with
- * its ports. All in one process, because an archive is of one.
+ * The training run of the AOT cache. It does what users do first: help, a scenario's lint, its run
+ * with reports, and a demo with its ports. A cache records one process, so all of it runs in one.
  */
 public final class Training {
     /** Ports that nobody is likely to have taken; others are found if somebody has. */

@@ -32,7 +32,8 @@ class LauncherBuildTest {
                 cp -R "$module/src/main/resources/." "$module/target/classes"
                 touch "$module/target/biplane-${module#modules/}-0.jar"
             done
-            mkdir -p modules/cli/target/lib
+            mkdir -p modules/cli/target/lib/start
+            touch modules/cli/target/lib/start/jvm.args modules/cli/target/lib/start/aot-cache.sh
             touch modules/cli/target/lib/biplane-cli-0.jar
             """;
 
@@ -58,6 +59,7 @@ class LauncherBuildTest {
     @BeforeEach
     void layOut() throws Exception {
         Files.copy(Path.of("..", "..", "biplane"), root.resolve("biplane"));
+        write("modules/cli/checkout.sh", Files.readString(Path.of("checkout.sh")));
         write("pom.xml", "<project/>");
         for (String module : List.of("cli", "kv", "sql")) {
             write("modules/" + module + "/pom.xml", "<project/>");

@@ -7,270 +7,205 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * What the launcher script asks of the virtual machine. It runs beside a build that is only a
- * folder, with a {@code java} that prints its arguments.
+ * The launcher of an unpacked release. A script stands in for Java: it prints its arguments with
+ * argument files expanded, and writes the AOT cache that it is asked for.
  */
 class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
-            if [ "$1" = -version ]; then
-                echo 'openjdk version "25.0.1"' >&2
-            else
-                printf '%s\\n' "$@"
-            fi
+            echo "$0"
+            for each in "$@"; do
+                case $each in
+                    @*) grep '^-' "${each#@}" ;;
+                    -XX:AOTMode=record)
+                        echo >>"${0%/*}/../trainings"
+                        [ ! -f "${0%/*}/../is-broken" ] || exit 1
+                        ;;
+                    -XX:AOTCache=*/work/*) echo classes >"${each#*=}" ;;
+                    *) printf '%s\\n' "$each" ;;
+                esac
+            done
             """;
 
+    private static final String CACHE = "-XX:AOTCache=";
+    private static final String JAR = "lib/biplane-cli-0.jar";
+
     @TempDir
+    private Path folder;
+
     private Path root;
+    private Path script;
+    private final Map<String, String> environment = new TreeMap<>();
 
     @BeforeEach
     void layOut() throws Exception {
-        Files.copy(Path.of("..", "..", "biplane"), root.resolve("biplane"));
-        Files.createDirectories(root.resolve("modules/cli/target/lib"));
-        Files.createFile(root.resolve("modules/cli/target/lib/biplane-cli-0.jar"));
-        Files.createFile(root.resolve("pom.xml"));
-        Path java = root.resolve("jdk/bin/java");
-        Files.createDirectories(java.getParent());
-        Files.writeString(java, JAVA);
-        assertThat(java.toFile().setExecutable(true)).isTrue();
+        root = folder.toRealPath().resolve("un packed");
+        Path start = Files.createDirectories(root.resolve("lib/start"));
+        script = Files.copy(Path.of("..", "..", "biplane"), root.resolve("biplane"));
+        for (Path file : list(Path.of("src/main/start"))) {
+            Files.copy(file, start.resolve(file.getFileName()));
+        }
+        Files.createFile(root.resolve(JAR));
+        java(folder.resolve("jre"), "25.0.3");
+        environment.put("PATH", System.getenv("PATH"));
+        environment.put("JAVA_HOME", folder.resolve("jre").toString());
+        environment.put("HOME", folder.toString());
+        environment.put("CI", "true");
     }
 
-    private List<String> launch(Map<String, String> environment, String... arguments)
-            throws Exception {
-        Process process = process(environment, arguments).start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(text).isZero();
-        return text.lines().toList();
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
     }
 
-    private ProcessBuilder process(Map<String, String> environment, String... arguments) {
-        ProcessBuilder builder =
-                new ProcessBuilder("sh", root.resolve("biplane").toString());
+    private static void java(Path home, String version) throws IOException {
+        Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
+        assertThat(Files.writeString(java, JAVA).toFile().setExecutable(true)).isTrue();
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+    }
+
+    private List<String> launch(int code, String... arguments) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder("sh", script.toString());
         builder.command().addAll(List.of(arguments));
-        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
-            builder.environment().remove(variable);
-        }
-        builder.environment().remove("BIPLANE_JAVA_OPTS");
-        builder.environment().put("JAVA_HOME", root.resolve("jdk").toString());
-        builder.environment().put("BIPLANE_NO_BUILD", "1");
+        builder.environment().clear();
         builder.environment().putAll(environment);
-        return builder.redirectErrorStream(true);
+        Process process = builder.redirectErrorStream(true).start();
+        List<String> lines = process.inputReader().lines().toList();
+        assertThat(process.waitFor()).as("%s", lines).isEqualTo(code);
+        return lines;
+    }
+
+    /** The AOT caches that a start passes to Java: one or none. */
+    private List<Path> cache() throws Exception {
+        return launch(0, "--version").stream()
+                .filter(line -> line.startsWith(CACHE))
+                .map(line -> Path.of(line.substring(CACHE.length())))
+                .toList();
+    }
+
+    private List<String> trainings() throws IOException {
+        return Files.readAllLines(folder.resolve("jre/trainings"));
     }
 
     @Test
-    void when_theUserSaysNothing_then_theCollectorIsSerialAndTheArgumentsComeLast()
-            throws Exception {
-        List<String> command = launch(Map.of(), "run", "a file.yaml", "--seed", "1");
-        assertThat(command).containsOnlyOnce("-XX:+UseSerialGC").contains("-Xmx2g");
-        assertThat(command.get(command.size() - 5)).endsWith("/biplane-cli-0.jar");
-        assertThat(command).endsWith("run", "a file.yaml", "--seed", "1");
+    void when_aCommandStarts_then_theUsersOptionsAndArgumentsComeLast() throws Exception {
+        environment.put("BIPLANE_JAVA_OPTS", "-Da=1 -Db=2");
+        environment.put("BIPLANE_CLASS_PATH", "a folder:b.jar");
+        assertThat(launch(0, "run", "a file.yaml"))
+                .contains("-XX:+UseSerialGC", "-Xmx2g", "-XX:-OmitStackTraceInFastThrow")
+                .contains("-Dbiplane.class.path=a folder:b.jar")
+                .endsWith("-Da=1", "-Db=2", "-jar", "" + root.resolve(JAR), "run", "a file.yaml");
     }
 
     @Test
-    void when_theUserHasClassesOfHisOwn_then_theyAreHandedOn() throws Exception {
-        assertThat(launch(Map.of("BIPLANE_CLASS_PATH", "a folder:b.jar"), "run", "x.yaml"))
-                .contains("-Dbiplane.class.path=a folder:b.jar");
-        assertThat(launch(Map.of(), "run", "x.yaml"))
-                .noneMatch(option -> option.startsWith("-Dbiplane.class.path"));
+    void when_aCommandMakesManyRuns_then_itGetsTheirFlags() throws Exception {
+        String[] many = {"-Xmx3g", "-Xmn1400m", "-XX:FreqInlineSize=100"};
+        assertThat(launch(0, "swarm", "x.yaml")).contains(many);
+        assertThat(launch(0, "run", "x.yaml", "--seeds=1..9")).contains(many);
+        assertThat(launch(0, "run", "x.yaml")).doesNotContain(many);
     }
 
-    @Test
-    void when_codeThrowsOften_then_itKeepsItsStackTraces() throws Exception {
-        assertThat(launch(Map.of(), "swarm", "x.yaml")).contains("-XX:-OmitStackTraceInFastThrow");
-    }
-
-    @Test
-    void when_aCommandMakesManyRuns_then_lessIsInlined() throws Exception {
-        assertThat(launch(Map.of(), "swarm", "x.yaml")).contains("-XX:FreqInlineSize=100");
-        assertThat(launch(Map.of(), "check", "x.jsonl")).doesNotContain("-XX:FreqInlineSize=100");
-    }
-
-    /**
-     * Many runs leave little behind each; a heap of the user's own size has no room for a young
-     * generation of ours.
-     */
-    @Test
-    void when_aCommandMakesManyRuns_then_newObjectsHaveRoom() throws Exception {
-        assertThat(launch(Map.of(), "swarm", "x.yaml")).contains("-Xmn1400m", "-Xmx3g");
-        assertThat(launch(Map.of(), "run", "x.yaml", "--seeds", "1..9")).contains("-Xmn1400m");
-        assertThat(launch(Map.of(), "run", "x.yaml")).doesNotContain("-Xmn1400m");
-        assertThat(launch(Map.of("BIPLANE_JAVA_OPTS", "-Xmx1g"), "swarm", "x.yaml"))
-                .contains("-Xmx1g")
-                .doesNotContain("-Xmn1400m");
-    }
-
-    @Test
-    void when_thereAreNoSources_then_mutantsSaysSo() throws Exception {
-        Process process = process(Map.of(), "mutants").start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isEqualTo(70);
-        assertThat(text).contains("mutants needs the sources, and there are none in ");
-    }
-
-    /** The virtual machine refuses two collectors, wherever the second one comes from. */
     @ParameterizedTest
     @CsvSource({
-        "BIPLANE_JAVA_OPTS, -XX:+UseParallelGC",
-        "BIPLANE_JAVA_OPTS, -XX:+UseSerialGC",
-        "BIPLANE_JAVA_OPTS, -Xlog:gc -XX:+UseG1GC -Xms1g",
-        "BIPLANE_JAVA_OPTS, -XX:+UnlockExperimentalVMOptions -XX:+UseEpsilonGC",
-        "JAVA_TOOL_OPTIONS, -XX:+UseZGC",
-        "_JAVA_OPTIONS, -XX:+UseG1GC",
-        "JDK_JAVA_OPTIONS,  -XX:+UseShenandoahGC"
+        "BIPLANE_JAVA_OPTS, -XX:+UseParallelGC, -XX:+UseSerialGC",
+        "JAVA_TOOL_OPTIONS, \"-XX:+UseG1GC\", -XX:+UseSerialGC",
+        "BIPLANE_JAVA_OPTS, -XX:MaxRAMPercentage=80, -Xm",
+        "JDK_JAVA_OPTIONS, -Xmx512m, -Xm",
+        "_JAVA_OPTIONS, -Dx=y -Xms4g, -Xm",
+        "BIPLANE_JAVA_OPTS, -Xshare:off, -XX:AOTCache"
     })
-    void when_theUserChoosesACollector_then_noneIsChosenBesides(String variable, String options)
-            throws Exception {
-        List<String> command = launch(Map.of(variable, options), "run", "x.yaml");
-        long collectors = command.stream()
-                .filter(option -> option.matches("-XX:\\+Use\\w+GC"))
-                .count();
-        assertThat(collectors).isEqualTo(variable.equals("BIPLANE_JAVA_OPTS") ? 1 : 0);
-        if (variable.equals("BIPLANE_JAVA_OPTS")) {
-            assertThat(command).contains(options.split(" "));
+    void when_theUserGivesAnOption_then_theLauncherLeavesOutWhatConflicts(
+            String variable, String options, String conflicting) throws Exception {
+        environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
+        assertThat(launch(0, "swarm")).anyMatch(flag -> flag.startsWith(conflicting));
+        environment.put(variable, options);
+        assertThat(launch(0, "swarm")).noneMatch(flag -> flag.startsWith(conflicting));
+    }
+
+    @Test
+    void when_itIsLinkedOrInsideAProject_then_itRunsItsNewestJarOnItsOwnJava() throws Exception {
+        Files.createFile(root.resolve("pom.xml"));
+        java(root.resolve("runtime"), "26");
+        Files.setLastModifiedTime(root.resolve(JAR), FileTime.fromMillis(0));
+        Path newest = Files.createFile(root.resolve("lib/biplane-cli-1.jar"));
+        Path bin = Files.createDirectories(folder.resolve("usr/bin"));
+        Files.createSymbolicLink(bin.resolve("biplane"), Path.of("../../un packed/biplane"));
+        script = Files.createSymbolicLink(folder.resolve("bin"), bin).resolve("biplane");
+
+        assertThat(launch(0, "list"))
+                .startsWith(root.resolve("runtime/bin/java").toString())
+                .contains(newest.toString());
+    }
+
+    @Test
+    void when_somethingIsMissing_then_theRemedyIsNamed() throws Exception {
+        assertThat(launch(70, "mutants")).endsWith("biplane: run it from a source checkout");
+        Files.delete(root.resolve(JAR));
+        assertThat(launch(70)).endsWith("biplane: unpack the archive again");
+        for (String version : List.of("1.8.0_292", "24.0.2")) {
+            java(folder.resolve("jre"), version);
+            assertThat(launch(70)).endsWith("biplane: install a JRE 25 or newer, or set JAVA_HOME");
         }
     }
 
-    /** Of two such options the virtual machine takes the later. */
-    @ParameterizedTest
-    @ValueSource(strings = {"-Xmx1g", "-XX:TieredStopAtLevel=4", "-Xshare:off"})
-    void when_theUserGivesAnOption_then_itComesBehindTheLaunchersOwn(String option)
-            throws Exception {
-        List<String> command = launch(Map.of("BIPLANE_JAVA_OPTS", option), "run", "x.yaml");
-        String name = option.replaceAll("(-Xmx|[=:]).*", "$1");
-        int last = command.indexOf("-jar") - 1;
-        assertThat(command.get(last)).isEqualTo(option);
-        assertThat(command.subList(0, last)).as(name).anyMatch(other -> other.startsWith("-X"));
+    @Test
+    void when_theUserSaysNothing_then_theCacheIsMadeOnceInTheBackground() throws Exception {
+        assertThat(cache()).isEmpty();
+        assertThat(folder.resolve(".cache")).as("on a CI server").doesNotExist();
+        environment.remove("CI");
+        // Each start takes a few milliseconds, and so does the stand-in's training.
+        for (int starts = 0; starts < 2000 && cache().isEmpty(); starts++) {
+            assertThat(list(folder.resolve(".cache/biplane"))).hasSize(1);
+        }
+        assertThat(cache()).hasSize(1);
+        assertThat(trainings()).hasSize(1);
     }
 
     @Test
-    void when_theUserGivesAShareOfTheMemory_then_noLargestHeapIsInTheWay() throws Exception {
-        String option = "-XX:MaxRAMPercentage=80";
-        assertThat(launch(Map.of("BIPLANE_JAVA_OPTS", option), "run", "x.yaml"))
-                .contains(option)
-                .noneMatch(other -> other.startsWith("-Xmx"));
-    }
+    void when_jarsOrJavaChangeOrTheCacheIsTruncated_then_itIsMadeAgain() throws Exception {
+        environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
+        environment.put("XDG_CACHE_HOME", folder.resolve("caches").toString());
+        Path first = cache().getFirst();
+        assertThat(cache()).containsExactly(first);
+        Files.writeString(first, "cl");
+        assertThat(cache()).containsExactly(first);
+        assertThat(first).hasContent("classes");
+        Files.writeString(root.resolve("lib/biplane-kv-0.jar"), "patched");
+        assertThat(cache()).hasSize(1).doesNotContain(first);
+        java(folder.resolve("jre"), "26.0.1");
+        assertThat(cache()).hasSize(1);
 
-    @ParameterizedTest
-    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
-    void when_aVariableOfJavaLimitsTheHeap_then_theLauncherSaysNothingOfIt(String variable)
-            throws Exception {
-        assertThat(launch(Map.of(variable, "-Xmx512m"), "swarm", "x.yaml"))
-                .noneMatch(option -> option.startsWith("-Xm"));
-    }
-
-    @Test
-    void when_theUserGivesTheFirstSizeOfTheHeap_then_theLargestStays() throws Exception {
-        assertThat(launch(Map.of("JAVA_TOOL_OPTIONS", "-Xms3g"), "swarm", "x.yaml"))
-                .filteredOn(option -> option.startsWith("-Xm"))
-                .containsExactly("-Xmx3g");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "swarm, 4g, 4g",
-        "run, 2500m, 2500m",
-        "swarm, 2500m, 3g",
-        "run, 512k, 2g",
-        "run, 4194304k, 4194304k"
-    })
-    void when_theFirstSizeOfTheHeapIsAboveOurLargest_then_thatGrows(
-            String command, String first, String largest) throws Exception {
-        assertThat(launch(
-                        Map.of("JAVA_TOOL_OPTIONS", "-Xms" + first + "\n-Dx=y"), command, "x.yaml"))
-                .filteredOn(option -> option.startsWith("-Xm"))
-                .containsExactly("-Xmx" + largest);
+        assertThat(trainings()).hasSize(4);
+        assertThat(list(folder.resolve("caches/biplane")))
+                .as("one for each Java, and none for the former jars")
+                .hasSize(2);
     }
 
     @Test
-    void when_anEarlierVersionHasLeftItsJar_then_theNewestRuns() throws Exception {
-        List<String> before = launch(Map.of(), "list");
-        Path old = Path.of(before.get(before.indexOf("-jar") + 1));
-        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
-        Path built = Files.createFile(old.resolveSibling("biplane-cli-1.jar"));
-
-        assertThat(launch(Map.of(), "list")).contains(built.toString());
-    }
-
-    /** Other options end in GC too. */
-    @Test
-    void when_anOptionOnlyLooksLikeACollector_then_theLauncherStillChooses() throws Exception {
-        List<String> command = launch(
-                Map.of("BIPLANE_JAVA_OPTS", "-XX:+UseMaximumCompactionOnSystemGC"), "run", "x");
-        assertThat(command).contains("-XX:+UseSerialGC");
-    }
-
-    private void release(String text) throws Exception {
-        Files.writeString(root.resolve("jdk/release"), text);
-    }
-
-    private void javaThatIsNotAsked() throws Exception {
-        Files.writeString(
-                root.resolve("jdk/bin/java"), JAVA.replace("echo 'openjdk", "exit 9; echo '"));
-    }
-
-    @Test
-    void when_javaWouldWarnAboutUnsafe_then_itIsAllowed() throws Exception {
-        String flag = "--sun-misc-unsafe-memory-access=allow";
-        release("JAVA_VERSION=\"25.0.3\"\n");
-        assertThat(launch(Map.of(), "run", "x.yaml")).containsSubsequence(flag, "-jar");
-    }
-
-    @Test
-    void when_theJdkSaysWhichItIs_then_itIsNotStartedToBeAsked() throws Exception {
-        javaThatIsNotAsked();
-        release("IMPLEMENTOR=\"Somebody\"\nJAVA_VERSION=\"26.0.2\"\n");
-        assertThat(launch(Map.of(), "--version")).endsWith("--version");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"1.8.0_292", "17", "24.0.2"})
-    void when_theJdkIsTooOld_then_itIsRefused(String version) throws Exception {
-        release("JAVA_VERSION=\"" + version + "\"\n");
-        Process process = process(Map.of(), "--version").start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isEqualTo(70);
-        assertThat(text).contains("is too old", "install a JDK 25");
-    }
-
-    /** Each of the three makes an archive useless, so that it would be opened in vain. */
-    @Test
-    void when_theArchiveOfClassesIsOfThisBuildJavaAndPlace_then_itIsUsedAndElseNot()
-            throws Exception {
-        String java = "JAVA_VERSION=\"25.0.3\"\nJAVA_RUNTIME_VERSION=\"25.0.3+9\"\n";
-        release(java);
-        Path lib = root.toRealPath().resolve("modules/cli/target/lib");
-        Path made =
-                Files.createDirectories(root.toRealPath().resolve("modules/cli/target/start/any"));
-        Files.createFile(made.resolve("classes.jsa"));
-        Files.createDirectory(lib.resolve("start"));
-        Files.writeString(lib.resolve("start/build-id"), "3fa9c1d2\nand more");
-        Files.writeString(made.resolve("key"), "3fa9c1d2 25.0.3+9 " + lib + "\n");
-        String archive = "-XX:SharedArchiveFile=" + made + "/classes.jsa";
-        Map<String, String> mine = Map.of("BIPLANE_JAVA_OPTS", "-Xshare:off");
-        assertThat(launch(mine, "run", "x"))
-                .contains(archive)
-                .containsSubsequence("-Xshare:auto", "-Xshare:off", "-jar");
-        release(java.replace("25.0.3+9", "25.0.3+10"));
-        assertThat(launch(mine, "run", "x")).doesNotContain(archive);
-        release(java);
-        Files.writeString(lib.resolve("start/build-id"), "00000000\nand more");
-        assertThat(launch(mine, "run", "x")).doesNotContain(archive);
-        Files.writeString(lib.resolve("start/build-id"), "3fa9c1d2\nand more");
-        Files.writeString(made.resolve("key"), "3fa9c1d2 25.0.3+9 /elsewhere/lib\n");
-        assertThat(launch(mine, "run", "x")).doesNotContain(archive);
-        Files.writeString(made.resolve("key"), "3fa9c1d2 25.0.3+9 " + lib + "\n");
-        assertThat(launch(mine, "run", "x")).contains(archive);
-        Files.delete(made.resolve("classes.jsa"));
-        assertThat(launch(mine, "run", "x")).doesNotContain(archive);
+    void when_noCacheCanBeMade_then_commandsRunAndTheNextAttemptWaits() throws Exception {
+        environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
+        Path broken = Files.createFile(folder.resolve("jre/is-broken"));
+        assertThat(cache()).isEmpty();
+        Files.delete(broken);
+        assertThat(cache()).isEmpty();
+        Path attempt = list(folder.resolve(".cache/biplane")).getFirst();
+        Files.setLastModifiedTime(attempt, FileTime.fromMillis(0));
+        assertThat(cache()).hasSize(1);
+        for (String home : List.of("", script.toString())) {
+            environment.put("HOME", home);
+            assertThat(cache()).isEmpty();
+        }
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.runner.fingerprint.RunFingerprint;
 
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,13 +23,21 @@ import java.util.stream.Stream;
 class ArchiveTest {
     private static final Pattern LINK_UPWARDS = Pattern.compile("]\\((\\.\\./[^)#]*)");
 
+    /** The smallest run that stores data in Chronicle Map. */
+    static final String SCENARIO = """
+            scenario: next to nothing
+            clusters: { e: { nodes: 3, storage: chronicle, virtual_clusters: { main: { ranges: 1 } } } }
+            load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 2 } }
+            horizon: 1s
+            """;
+
     @TempDir
-    private Path folder;
+    private static Path folder;
 
-    private Unpacked archive;
+    private static Unpacked archive;
 
-    @BeforeEach
-    void unpack() throws Exception {
+    @BeforeAll
+    static void unpack() throws Exception {
         archive = Unpacked.into(
                 Files.createDirectory(folder.resolve("unpacked")),
                 Path.of(System.getProperty("biplane.archive")));
@@ -128,13 +136,9 @@ class ArchiveTest {
      * it. The digest is that of the same run in this process.
      */
     @Test
-    void when_aDrainRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree() throws Exception {
-        String onHeap =
-                Files.readString(archive.root().resolve("scenarios/faults/drained-node.yaml"));
-        assertThat(onHeap).contains("storage: heap");
-        Path file = Files.writeString(
-                folder.resolve("drain.yaml"),
-                onHeap.replace("storage: heap", "storage: chronicle"));
+    void when_aScenarioRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree()
+            throws Exception {
+        Path file = Files.writeString(folder.resolve("small.yaml"), SCENARIO);
         String variant =
                 RunFingerprint.of(file, 1, folder.resolve("here")).lines().get(0);
         String digest = variant.replaceFirst(".* digest (\\w+) .*", "$1");

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The Dockerfile, step by step, with a folder for each stage's file system and this machine's Java
- * for that of the image: every file it names has to be there and every command to work.
+ * for that of the image: every file it names has to be there and every command to work. This is the
+ * one test that makes a real AOT cache.
  */
 class ImageTest {
     private static final Path FILE = Path.of("Dockerfile").toAbsolutePath();
@@ -45,11 +47,8 @@ class ImageTest {
                 stage = Files.createDirectories(folder.resolve(name));
                 Files.createDirectory(stage.resolve("opt"));
             }
-            case "ADD" -> {
-                // An archive is unpacked.
+            case "ADD" ->
                 run("tar xzf '" + FILE.resolveSibling(words[1]) + "' -C " + inStage(words[2]));
-                Training.shorten(stage.resolve("opt/biplane-" + arguments.get("VERSION")));
-            }
             case "COPY" -> {
                 Path from = folder.resolve(words[1].replace("--from=", ""));
                 run("cp -a " + from + words[2] + " " + inStage(words[3]));
@@ -79,9 +78,9 @@ class ImageTest {
                 .toList();
     }
 
-    @Tag("nightly")
+    @Tag("slow")
     @Test
-    void when_theImageIsBuilt_then_itsCommandStartsWithItsArchiveOfClasses() throws Exception {
+    void when_theImageIsBuilt_then_aSwarmAndItsChildRunFromTheAotCache() throws Exception {
         String entry = "ENTRYPOINT [\"";
         String command = "";
         for (String line : instructions()) {
@@ -96,11 +95,21 @@ class ImageTest {
                 carryOut(instruction);
             }
         }
-        environment.put("BIPLANE_JAVA_OPTS", "-Xlog:class+load");
-        Unpacked.Ended ended = Unpacked.run(folder, environment, inStage(command), "--version");
+        Files.writeString(folder.resolve("small.yaml"), ArchiveTest.SCENARIO);
+        Path logs = Files.createDirectory(folder.resolve("logs"));
+        environment.put("BIPLANE_JAVA_OPTS", "-Xlog:class+load:file=logs/%p");
+        Unpacked.Ended ended = Unpacked.run(
+                folder, environment, inStage(command), "swarm", "small.yaml", "--seeds=1");
         assertThat(ended.code()).as(ended.text()).isZero();
-        assertThat(ended.text())
-                .contains("biplane " + arguments.get("VERSION"))
-                .contains("io.biplane.cli.Main source: shared objects file");
+        assertThat(ended.text()).containsPattern("same in another process +1 of 1");
+        try (Stream<Path> files = Files.list(logs)) {
+            assertThat(files)
+                    .hasSize(2)
+                    .allSatisfy(log -> assertThat(Files.readAllLines(log))
+                            .anyMatch(line -> line.endsWith("cli.Main source: shared objects file"))
+                            .as("the kernel's stand-in, which a cached original would displace")
+                            .anyMatch(line ->
+                                    line.endsWith("Impl$CF source: __JVM_LookupDefineClass__")));
+        }
     }
 }

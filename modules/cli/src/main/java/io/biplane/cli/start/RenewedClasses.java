@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Writes a library's classes again in the form of Java 8. Classes older than Java 6, such as
- * picocli's, have no stack maps. The JVM verifies them at each start, even from a class archive,
- * with an old verifier that follows every path through them.
+ * picocli's, have no stack maps. The JVM verifies them at each start, even with an AOT cache, with
+ * an old verifier that follows every path through them.
  *
  * <p>Source: JVM specification §4.10.1.
  */

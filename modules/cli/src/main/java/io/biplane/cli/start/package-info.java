@@ -4,7 +4,7 @@
  *
  * <p>Entry type: {@link io.biplane.cli.start.StartFiles}, which Maven runs once, when it has packed
  * the jars. It writes the class that Chronicle Map would otherwise generate and compile in every
- * process, and the build's id. The archive of loaded classes is the launcher's own work.
+ * process, and the build's id. The AOT cache is the launcher's own work.
  * {@link io.biplane.search.process.Timings} is what {@code --timings} prints.
  *
  * <p>Nothing here is needed: without these files, or with those of another build, the command does

@@ -7,8 +7,8 @@ import io.biplane.cli.Session;
 import org.junit.jupiter.api.Test;
 
 /**
- * The scenario that the launcher's build runs once: with a mistake in it there would be no archive
- * of classes, and nobody would be told.
+ * The scenario that the launcher's build runs once: with a mistake in it there would be no AOT
+ * cache, and nobody would be told.
  */
 class TrainingTest {
     @Test

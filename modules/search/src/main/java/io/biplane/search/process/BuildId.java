@@ -144,7 +144,7 @@ public final class BuildId {
         }
     }
 
-    private static boolean isCommand(Path path) {
+    static boolean isCommand(Path path) {
         return isOwn(path) && path.getFileName().toString().startsWith("biplane-cli-");
     }
 

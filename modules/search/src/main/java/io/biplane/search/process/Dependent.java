@@ -1,7 +1,5 @@
 package io.biplane.search.process;
 
-import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,8 +24,7 @@ public final class Dependent {
     private Dependent() {}
 
     /** A JVM {@link FreshJvm#likeThis like this one} that ends when this process does. */
-    public static ProcessBuilder process(String program, List<String> arguments)
-            throws IOException {
+    public static ProcessBuilder process(String program, List<String> arguments) {
         List<String> all =
                 new ArrayList<>(List.of(String.valueOf(ProcessHandle.current().pid()), program));
         all.addAll(arguments);
@@ -70,11 +67,6 @@ public final class Dependent {
             }
         };
         new Timer("biplane-parent", true).schedule(look, POLL_MILLIS, POLL_MILLIS);
-        try {
-            Class.forName(arguments[1]).getMethod("main", String[].class).invoke(null, (Object)
-                    Arrays.copyOfRange(arguments, 2, arguments.length));
-        } catch (InvocationTargetException failed) {
-            throw failed.getCause();
-        }
+        FreshJvm.runMain(arguments[1], Arrays.copyOfRange(arguments, 2, arguments.length));
     }
 }

@@ -3,15 +3,12 @@ package io.biplane.search.process;
 import org.jspecify.annotations.NullMarked;
 
 import java.io.File;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.jar.Attributes;
-import java.util.jar.JarFile;
 
 /**
  * How to start a class of this program in another JVM.
@@ -21,6 +18,12 @@ import java.util.jar.JarFile;
  */
 @NullMarked
 public record FreshJvm(Path javaHome, List<String> flags, String classPath) {
+    /**
+     * The system property that makes the command's jar run another class. Only {@code -jar} opens
+     * the packages that the manifest names; opening them by flags would disable the AOT cache.
+     */
+    public static final String PROGRAM = "biplane.program";
+
     public FreshJvm {
         flags = List.copyOf(flags);
     }
@@ -33,16 +36,10 @@ public record FreshJvm(Path javaHome, List<String> flags, String classPath) {
                 System.getProperty("java.class.path"));
     }
 
-    /**
-     * This JVM's Java, class path and flags, except agents.
-     *
-     * @throws IOException when the program's jar cannot be read
-     */
-    public static FreshJvm likeThis() throws IOException {
-        FreshJvm jvm = plain();
-        return jvm.inheriting(
+    /** This JVM's Java, class path and flags, except agents. */
+    public static FreshJvm likeThis() {
+        return plain().inheriting(
                         flag -> !flag.startsWith("-agentlib") && !flag.startsWith("-javaagent"))
-                .withFlags(opened(jvm.classPath))
                 // It is over before the second compiler's better code would pay.
                 .withFlags(List.of("-XX:TieredStopAtLevel=1"));
     }
@@ -74,30 +71,21 @@ public record FreshJvm(Path javaHome, List<String> flags, String classPath) {
         List<String> command = new ArrayList<>();
         command.add(javaHome.resolve("bin").resolve("java").toString());
         command.addAll(flags);
-        command.addAll(List.of("-cp", classPath, program));
+        command.addAll(
+                !classPath.contains(File.pathSeparator) && BuildId.isCommand(Path.of(classPath))
+                        ? List.of("-D" + PROGRAM + "=" + program, "-jar", classPath)
+                        : List.of("-cp", classPath, program));
         command.addAll(arguments);
         return new ProcessBuilder(command);
     }
 
-    /**
-     * What the manifest of the program's jar opens: it does so for {@code -jar} alone, which runs
-     * one class.
-     */
-    private static List<String> opened(String classPath) throws IOException {
-        List<String> flags = new ArrayList<>();
-        if (!classPath.endsWith(".jar") || classPath.contains(File.pathSeparator)) {
-            return flags;
+    /** Runs the {@code main} of the class of this name in this JVM, and throws what it throws. */
+    public static void runMain(String program, String[] arguments) throws Throwable {
+        try {
+            Class.forName(program).getMethod("main", String[].class).invoke(null, (Object)
+                    arguments);
+        } catch (InvocationTargetException failed) {
+            throw failed.getCause();
         }
-        try (JarFile jar = new JarFile(classPath)) {
-            Attributes manifest = jar.getManifest().getMainAttributes();
-            for (String name : List.of("Add-Opens", "Add-Exports")) {
-                String packages = manifest.getValue(name);
-                for (String one : packages == null ? new String[0] : packages.split(" ")) {
-                    flags.add("--" + name.toLowerCase(Locale.ROOT));
-                    flags.add(one + "=ALL-UNNAMED");
-                }
-            }
-        }
-        return flags;
     }
 }
