@@ -72,7 +72,7 @@ record Repetition(ToWorker.Order order, Orders orders, int every, int limit, Fre
     }
 
     /** By number, the last first. One at least, unless another process has had one anyway. */
-    private Map<Integer, SwarmRun> chosen(List<SwarmRun> runs, Map<String, Integer> numbers) {
+    Map<Integer, SwarmRun> chosen(List<SwarmRun> runs, Map<String, Integer> numbers) {
         Predicate<SwarmRun> isTold = run ->
                 run.verdict() == Verdict.BROKEN || run.confirmation() == Confirmation.DIFFERENT;
         TreeMap<Integer, SwarmRun> chosen = new TreeMap<>(Collections.reverseOrder());
