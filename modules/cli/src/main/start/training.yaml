@@ -21,5 +21,5 @@ compare: { clusters.east.version: ["24.1", "25.2"] }
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv), bank_total(bank), span_counts(kv)]
   sometimes: [lease_acquired]
-  within 1s of crash: { kv.p99: < 2x before }
+  within 1s of moves: { kv.p99: < 2x before }
   overall: { kv.unavailable: < 40s }
