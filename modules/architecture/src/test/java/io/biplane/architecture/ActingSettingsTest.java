@@ -11,7 +11,6 @@ import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.testkit.Golden;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -84,24 +82,26 @@ class ActingSettingsTest {
     }
 
     @Test
-    @Tag("slow")
     void the_effect_of_each_is_seen_in_a_test() throws IOException {
         TreeMap<String, String> seen = seen();
         assertThat(seen.keySet()).isEqualTo(declared().keySet());
-        String tests = tests();
+        List<Path> files = testFiles();
         for (String test : seen.values()) {
-            assertThat(tests).contains("class " + test.substring(0, test.indexOf('#')) + " ");
-            assertThat(tests).contains("void " + test.substring(test.indexOf('#') + 1) + "(");
+            String[] parts = test.split("#");
+            assertThat(files.stream()
+                            .filter(file -> file.endsWith(parts[0] + ".java"))
+                            .anyMatch(file -> read(file).contains("void " + parts[1] + "(")))
+                    .as("%s exists", test)
+                    .isTrue();
         }
     }
 
-    private static String tests() throws IOException {
+    private static List<Path> testFiles() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of(".."))) {
             return files.filter(
                             file -> file.toString().replace('\\', '/').contains("/src/test/java/"))
                     .filter(file -> file.toString().endsWith("Test.java"))
-                    .map(ActingSettingsTest::read)
-                    .collect(Collectors.joining("\n"));
+                    .toList();
         }
     }
 

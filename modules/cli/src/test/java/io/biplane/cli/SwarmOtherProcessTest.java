@@ -132,7 +132,7 @@ class SwarmOtherProcessTest {
 
     /** Nothing else is missed, so the verdict is the other process's doing. */
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void a_gate_is_not_green_when_the_process_that_repeats_runs_dies() throws Exception {
         Session session = new Session();
         assertThat(gate(session, SMALL)).as(session.out() + session.err()).isEqualTo(3);
@@ -163,7 +163,7 @@ class SwarmOtherProcessTest {
 
     /** A run that was not made to its end has taken no other course. */
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void a_failure_stays_one_when_the_process_that_confirms_it_dies() throws Exception {
         Session session = new Session();
         assertThat(gate(session, SMALL + "expect: { overall: { kv.max: < 1ms } }\n"))
@@ -177,7 +177,7 @@ class SwarmOtherProcessTest {
     }
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     @Timeout(120)
     void a_worker_of_another_build_is_told_both_builds_and_what_to_do() {
         Leases leases = new Leases(1, Set.of());

@@ -404,7 +404,7 @@ class SwarmTest {
      * <p>Seen to fail with a generation that learns from runs as they end, with two at a time.
      */
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void what_is_learnt_depends_on_neither_threads_nor_interruptions() throws Exception {
         ScenarioEngine quick = quick(new ConcurrentSkipListMap<>());
         assertThat(run(session("a").with(quick), "--seeds", "1..600", "--jobs", "1"))

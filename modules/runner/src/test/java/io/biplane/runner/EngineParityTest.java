@@ -36,7 +36,7 @@ class EngineParityTest {
             """;
 
     @Test
-    @Tag("nightly")
+    @Tag("slow")
     void both_engines_make_the_same_run_event_for_event(@TempDir Path folder) throws Exception {
         RunResult result = ScenarioRuns.text(BOTH, 1, folder);
 

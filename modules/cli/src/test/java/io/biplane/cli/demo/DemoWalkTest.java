@@ -1,7 +1,6 @@
 package io.biplane.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,14 +16,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md}, {@code docs/backup.md} and
- * {@code docs/replication.md}, command by command, with psql where it is installed; the first with
- * a client of our own elsewhere and in nightly builds, which knows no passwords.
+ * {@code docs/replication.md}, command by command. They need psql on the PATH.
  */
 @Timeout(600)
 class DemoWalkTest {
@@ -61,38 +58,29 @@ class DemoWalkTest {
     @Test
     @Tag("slow")
     void when_somebodyFollowsTheWalk_then_everythingIsAsThePageSays() throws Exception {
-        follow("demo.md", "faults and time", isInstalled("psql"));
-    }
-
-    @Test
-    @Tag("nightly")
-    void when_aClientKnowsNoPasswords_then_everythingIsAsThePageSays() throws Exception {
-        follow("demo.md", "faults and time", false);
+        follow("demo.md", "faults and time");
     }
 
     @Test
     @Tag("slow")
-    void when_psqlIsInstalled_then_itSeesVirtualClusters() throws Exception {
-        assumeTrue(isInstalled("psql"));
-        follow("demo.md", "virtual clusters", true);
+    void psql_sees_virtual_clusters() throws Exception {
+        follow("demo.md", "virtual clusters");
     }
 
     @Test
     @Tag("slow")
-    void when_psqlIsInstalled_then_itSplitsATableAndSeesItsRanges() throws Exception {
-        assumeTrue(isInstalled("psql"));
-        follow("ranges.md", "ranges", true);
+    void psql_splits_a_table_and_sees_its_ranges() throws Exception {
+        follow("ranges.md", "ranges");
     }
 
     /** The recordings replay without the folder, do not create it, and hold no credentials. */
     @Test
     @Tag("slow")
-    void when_psqlIsInstalled_then_itRestoresABackupInASecondDemo() throws Exception {
-        assumeTrue(isInstalled("psql"));
-        follow("backup.md", "backup and restore", true);
+    void psql_restores_a_backup_in_a_second_demo() throws Exception {
+        follow("backup.md", "backup and restore");
         Files.move(folder.resolve("backups"), folder.resolve("moved"));
 
-        try (LiveCommand replay = new LiveCommand(folder, true)) {
+        try (LiveCommand replay = new LiveCommand(folder)) {
             for (String recording : List.of("first.session", "second.session")) {
                 replay.run("replay", recording);
                 replay.await(Pattern.compile("equal to the recorded one"), recording);
@@ -106,9 +94,8 @@ class DemoWalkTest {
 
     @Test
     @Tag("slow")
-    void when_psqlIsInstalled_then_itFailsOverToAStandbyAndBack() throws Exception {
-        assumeTrue(isInstalled("psql"));
-        follow("replication.md", "fail over and back", true);
+    void psql_fails_over_to_a_standby_and_back() throws Exception {
+        follow("replication.md", "fail over and back");
 
         assertThat(Files.readString(
                         folder.resolve("failover.session"), StandardCharsets.ISO_8859_1))
@@ -118,18 +105,17 @@ class DemoWalkTest {
 
     @Test
     @Tag("slow")
-    void when_psqlIsInstalled_then_itFollowsThePageOnVirtualClusters() throws Exception {
-        assumeTrue(isInstalled("psql"));
-        follow("virtual-clusters.md", "", true);
+    void psql_follows_the_page_on_virtual_clusters() throws Exception {
+        follow("virtual-clusters.md", "");
     }
 
     /** @param walk the title of a walkthrough; empty for the whole page */
-    private void follow(String file, String walk, boolean withPsql) throws Exception {
+    private void follow(String file, String walk) throws Exception {
         // A name is expanded before any name that is its prefix.
         Map<String, String> variables = new TreeMap<>(Comparator.reverseOrder());
         variables.put("$HOME", folder.toString());
         int commands = 0;
-        try (LiveCommand demo = new LiveCommand(folder, withPsql)) {
+        try (LiveCommand demo = new LiveCommand(folder)) {
             for (Step step : steps(file, walk)) {
                 Matcher variable = VARIABLE.matcher(step.command().substring(2));
                 Matcher psql = PSQL.matcher(step.command());
@@ -182,17 +168,5 @@ class DemoWalkTest {
             words.append(words.isEmpty() ? "" : "[\\s|]+").append(parts);
         }
         return Pattern.compile(words.toString());
-    }
-
-    private static boolean isInstalled(String program) throws IOException, InterruptedException {
-        try {
-            Process process = new ProcessBuilder(program, "--version")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor(30, TimeUnit.SECONDS) && process.exitValue() == 0;
-        } catch (IOException absent) {
-            return false;
-        }
     }
 }

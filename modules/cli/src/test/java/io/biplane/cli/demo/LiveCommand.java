@@ -7,7 +7,6 @@ import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.Interruption;
 import io.biplane.search.process.Timings;
-import io.biplane.testkit.WireClient;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,8 +32,7 @@ import java.util.regex.Pattern;
 
 /**
  * The command as somebody at two terminals has it: a demo that goes on while clients connect, and
- * everything that is printed in one place. Without psql a client of our own takes its part, which
- * knows no passwords.
+ * everything that is printed in one place.
  */
 final class LiveCommand implements AutoCloseable {
     /** The port that the documentation has for the first node. */
@@ -48,7 +46,6 @@ final class LiveCommand implements AutoCloseable {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
     private final Path folder;
-    private final boolean hasPsql;
 
     private final Printed printed = new Printed();
     private final List<Thread> commands = new ArrayList<>();
@@ -95,10 +92,8 @@ final class LiveCommand implements AutoCloseable {
         }
     }
 
-    /** @param hasPsql whether psql is to be used */
-    LiveCommand(Path folder, boolean hasPsql) {
+    LiveCommand(Path folder) {
         this.folder = folder;
-        this.hasPsql = hasPsql;
     }
 
     /** Runs the command: a demo goes on beside the caller, anything else to its end. */
@@ -117,9 +112,6 @@ final class LiveCommand implements AutoCloseable {
                     String.valueOf(firstPort),
                     "--listening-url-file",
                     url.toString()));
-            if (!hasPsql) {
-                all.add("--insecure");
-            }
         }
         CliEnvironment environment = environment(isDemo);
         Thread command =
@@ -207,11 +199,8 @@ final class LiveCommand implements AutoCloseable {
 
     /** The same, but returns what psql prints; {@code flags} ends with the flag for a command. */
     String query(String url, String flags, String sql) throws IOException, InterruptedException {
-        Matcher port = ADDRESS.matcher(url);
-        assertThat(port.find()).as(url).isTrue();
-        return hasPsql
-                ? fromPsql(withRealPorts(url), flags, withRealPorts(sql))
-                : fromOurOwn(realPort(port), url.replaceFirst(".*%3D([^&]*).*", "$1"), sql);
+        assertThat(url).containsPattern(ADDRESS);
+        return fromPsql(withRealPorts(url), flags, withRealPorts(sql));
     }
 
     private String withRealPorts(String text) {
@@ -235,18 +224,6 @@ final class LiveCommand implements AutoCloseable {
         String text = new String(psql.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         psql.waitFor();
         return text;
-    }
-
-    private static String fromOurOwn(int port, String virtualCluster, String sql)
-            throws IOException {
-        try (WireClient client = new WireClient(InetAddress.getLoopbackAddress(), port)) {
-            client.start(virtualCluster);
-            // Names of columns are psql's; the page shows them where it shows several.
-            return "id | name | data_state | service_mode\n" + String.join("\n", client.query(sql))
-                    + "\n";
-        } catch (IOException refused) {
-            return refused.getMessage() + "\n";
-        }
     }
 
     /** Waits until something is printed, behind what was waited for before. */

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Prints the figures of docs/backup.md, and checks those that do not depend on the machine. */
-@Tag("nightly")
+@Tag("slow")
 class BackupCostTest extends BackupCluster {
+    private static final int ROWS = 100_000;
     private static final int ROWS_PER_MESSAGE = 500;
     private static final String FINGERPRINTS = "SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE t";
 
@@ -90,9 +91,8 @@ class BackupCostTest extends BackupCluster {
 
     @Test
     void when_thereAreTenTimesTheRows_then_theTimeGrowsNoFasterAndIncrementalsStaySmall() {
-        round(100_000); // warms the JVM up
-        Cost small = round(10_000);
-        Cost large = round(100_000);
+        Cost large = round(ROWS);
+        Cost small = round(ROWS / 10);
 
         assertThat(large.virtual()).isLessThanOrEqualTo(11 * small.virtual());
     }

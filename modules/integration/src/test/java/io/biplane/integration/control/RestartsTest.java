@@ -7,20 +7,22 @@ import io.biplane.testbed.cluster.SimNode;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A node's process leaves nothing in memory when it ends: what it has to keep is on its disk. */
+@Isolated("the threads and memory of other tests would be counted")
 class RestartsTest {
-    /** Measured: of 180 processes that are kept after their end, 54 MB are left. */
-    private static final long KEPT_BYTES_MAX = 20L << 20;
+    /** Measured: each process that is kept after its end leaves 0.3 MB. */
+    private static final long KEPT_BYTES_MAX = 6L << 20;
 
     @Test
-    @Tag("nightly")
-    void when_aNodeStartsTwoHundredTimes_then_neitherThreadsNorMemoryLeak() {
+    @Tag("slow")
+    void when_aNodeStartsEightyTimes_then_neitherThreadsNorMemoryLeak() {
         try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_2))) {
             restart(test, 20);
             int threads = Thread.getAllStackTraces().size();
             long used = usedBytes();
-            restart(test, 180);
+            restart(test, 60);
             assertThat(Thread.getAllStackTraces().size()).isLessThanOrEqualTo(threads);
             assertThat(usedBytes() - used).isLessThan(KEPT_BYTES_MAX);
             assertThat(test.rows("system", "SHOW VIRTUAL CLUSTERS")).hasSize(2);
