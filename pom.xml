@@ -31,7 +31,6 @@
     <module>modules/node</module>
     <module>modules/scenario</module>
     <module>modules/testbed</module>
-    <module>modules/integration</module>
     <module>modules/jdbc</module>
     <module>modules/explain</module>
     <module>modules/runner</module>
@@ -41,12 +40,14 @@
     <module>modules/clustered</module>
     <module>modules/search</module>
     <module>modules/cli</module>
-    <module>modules/acceptance</module>
     <module>modules/dist</module>
     <module>modules/architecture</module>
     <module>modules/bench</module>
     <module>simulations</module>
     <module>examples</module>
+    <!-- Last, since their tests keep two cores busy while the single-threaded ones finish. -->
+    <module>modules/integration</module>
+    <module>modules/acceptance</module>
   </modules>
 
   <properties>
@@ -92,6 +93,8 @@
     <!-- Most classes of tests are over before the second compiler has earned its time. -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <tests.compilers.both>-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000</tests.compilers.both>
+    <!-- For modules that run long enough for C2 only when their slow tests run too. -->
+    <tests.compilers.long>-XX:TieredStopAtLevel=1</tests.compilers.long>
     <!-- Room from the beginning: a heap, or a space of classes, that has to grow is collected in full each time. -->
     <tests.memory>-Xms1g -Xmx3g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</tests.memory>
     <!-- Set by the profile "large-pages". -->
@@ -368,14 +371,18 @@
     </profile>
     <profile>
       <id>thorough</id>
-      <properties><surefire.excludedGroups>nightly</surefire.excludedGroups></properties>
+      <properties>
+        <surefire.excludedGroups>nightly</surefire.excludedGroups>
+        <tests.compilers.long>${tests.compilers.both}</tests.compilers.long>
+      </properties>
     </profile>
     <profile>
       <id>nightly</id>
       <properties>
         <surefire.excludedGroups/>
-        <surefire.groups>slow,nightly</surefire.groups>
+        <surefire.groups>nightly</surefire.groups>
         <tests.compilers>${tests.compilers.both}</tests.compilers>
+        <tests.compilers.long>${tests.compilers.both}</tests.compilers.long>
       </properties>
     </profile>
     <!-- Prints how much of a module's lines and branches its own tests run. A figure, no gate; -Pcoverage. -->

@@ -22,7 +22,7 @@
 
   <profiles>
     <profile>
-      <!-- An ordinary build has one seed of each test. Either profile below ends this one. -->
+      <!-- An ordinary build has one seed of each test. The profile below ends this one. -->
       <id>one-seed</id>
       <activation><activeByDefault>true</activeByDefault></activation>
       <build>
@@ -34,7 +34,6 @@
         </plugins>
       </build>
     </profile>
-    <profile><id>thorough</id></profile>
     <profile>
       <!-- More seeds than an ordinary build has are enough for both compilers. -->
       <id>many-seeds</id>

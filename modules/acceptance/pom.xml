@@ -13,8 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Long enough for the second compiler to earn its time, once for all of them. -->
-    <tests.compilers>${tests.compilers.both}</tests.compilers>
+    <tests.compilers>${tests.compilers.long}</tests.compilers>
     <!-- Each class has two threads of its own. -->
     <tests.parallel>false</tests.parallel>
   </properties>

@@ -14,6 +14,7 @@
   <properties>
     <!-- sun.misc.Signal alone hears a second Ctrl-C, and nothing switches the compiler's warning about it off. -->
     <warnings.fail>false</warnings.fail>
+    <tests.compilers>${tests.compilers.long}</tests.compilers>
   </properties>
 
   <dependencies>

@@ -13,8 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- These tests run long enough for C2 to pay off. -->
-    <tests.compilers>${tests.compilers.both}</tests.compilers>
+    <tests.compilers>${tests.compilers.long}</tests.compilers>
   </properties>
 
   <dependencies>

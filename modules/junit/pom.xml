@@ -13,6 +13,7 @@
 
   <properties>
     <tests.agent>"-javaagent:${project.build.directory}/agent.jar"</tests.agent>
+    <tests.compilers>${tests.compilers.long}</tests.compilers>
   </properties>
 
   <dependencies>

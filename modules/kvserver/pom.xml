@@ -11,6 +11,10 @@
   <name>Biplane :: kvserver</name>
   <description>Server side of the key-value layer: replicas as actors, leases, liveness, snapshots, the wall</description>
 
+  <properties>
+    <tests.compilers>${tests.compilers.long}</tests.compilers>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-kv</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-raft</artifactId></dependency>

@@ -1,32 +1,37 @@
 package io.biplane.acceptance.delivered;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The bundled scenarios, and which build runs each. */
+/** The bundled scenarios. */
 final class DeliveredFiles {
-    static final Path SCENARIOS = Path.of("../../scenarios");
-
-    /** The scenarios that only {@code -Pthorough} runs, one path below scenarios/ per line. */
-    private static final Path THOROUGH = Path.of("src/test/resources/delivered/thorough.txt");
+    private static final Path SCENARIOS = Path.of("../../scenarios");
 
     private DeliveredFiles() {}
 
+    /** All of them, or those whose paths start with a prefix in {@code -Dscenarios.only=a,b}. */
     static List<Path> all() throws IOException {
         try (Stream<Path> walk = Files.walk(SCENARIOS)) {
-            return walk.filter(path -> path.toString().endsWith(".yaml"))
+            List<Path> files =
+                    walk.filter(path -> path.toString().endsWith(".yaml")).toList();
+            return Stream.of(System.getProperty("scenarios.only", "").split(","))
+                    .flatMap(prefix -> withPrefix(files, prefix).stream())
+                    .distinct()
                     .sorted()
                     .toList();
         }
     }
 
-    static List<Path> thorough() throws IOException {
-        return Files.readAllLines(THOROUGH).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                .map(SCENARIOS::resolve)
+    private static List<Path> withPrefix(List<Path> files, String prefix) {
+        List<Path> found = files.stream()
+                .filter(file -> SCENARIOS.relativize(file).toString().startsWith(prefix))
                 .toList();
+        assertThat(found).as("scenarios that start with '%s'", prefix).isNotEmpty();
+        return found;
     }
 }

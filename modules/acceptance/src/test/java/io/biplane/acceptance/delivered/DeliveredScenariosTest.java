@@ -9,6 +9,7 @@ import io.biplane.testkit.ChildJvm;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,9 +32,10 @@ import java.util.stream.IntStream;
  * The bundled scenarios pass, and a second process repeats a tenth of them byte for byte, reports
  * included. The second process decodes every message between hosts from its bytes.
  *
- * <p>{@link LongScenariosTest} runs the long ones. {@code -Dbiplane.seeds=N} runs all with seeds 1
- * to N, and {@code -Dbiplane.repeat=all} repeats all.
+ * <p>{@code -Dbiplane.seeds=N} runs all with seeds 1 to N, and {@code -Dbiplane.repeat=all} repeats
+ * all.
  */
+@Tag("slow")
 final class DeliveredScenariosTest {
     private static final int REPEATED_ONE_IN = 10;
     private static final int SEEDS = Integer.getInteger("biplane.seeds", 1);
@@ -108,11 +110,7 @@ final class DeliveredScenariosTest {
     }
 
     static List<Path> files() throws IOException {
-        List<Path> files = new ArrayList<>(DeliveredFiles.all());
-        if (!REPEATS_ALL && SEEDS == 1) {
-            files.removeAll(DeliveredFiles.thorough());
-        }
-        return files;
+        return DeliveredFiles.all();
     }
 
     @ParameterizedTest

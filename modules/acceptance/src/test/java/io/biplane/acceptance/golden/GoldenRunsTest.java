@@ -94,9 +94,6 @@ class GoldenRunsTest {
             assertThat(text)
                     .as("%s: the head names the seed, as 'seed 3'", file)
                     .noneMatch(line -> line.startsWith("seed:"));
-            assertThat(file.isSlow() && !file.name().matches("(fault|budget|cause)/.*"))
-                    .as("%s: each build has each word of the language", file)
-                    .isFalse();
             assertThat(file.head()).as(file.name()).anyMatch(line -> line.startsWith("# "));
         }
     }

@@ -62,9 +62,9 @@ record RunFile(String name, List<String> head, List<String> scenario, List<Strin
                 List.copyOf(lines.subList(rule + 1, lines.size())));
     }
 
-    /** Whether it is left to the slow tests, because it is long or a variation of another. */
+    /** Whether it is in one of the large folders, which only {@code -Pthorough} runs. */
     boolean isSlow() {
-        return head.contains("slow");
+        return name.matches("(budget|cause|fault|step)/.*");
     }
 
     Precision precision() {

@@ -9,7 +9,6 @@
  * wording                              compare the text of causes too; optional
  * exact                                compare times and counts too; optional
  * seed 69                              that with which a swarm found something; optional
- * slow                                 long, or repeats another: -Pthorough; optional
  * plant 2s lose_syncs                  a fault the language has no verb for; optional
  *
  * scenario: at most 25 lines, on heap storage
@@ -41,6 +40,7 @@
  * {@code refused/} each verb that may have to be refused, {@code trigger/}, {@code when/} each
  * state, {@code role/} each target, {@code ending/} each way a run ends, {@code cause/} each kind
  * of cause, {@code budget/} each key of the budget, {@code step/} each way a step does not happen
- * as written.
+ * as written. {@code fault/} holds past bugs. It runs only with {@code -Pthorough}, as do
+ * {@code budget/}, {@code cause/} and {@code step/}.
  */
 package io.biplane.acceptance.golden;
