@@ -7,6 +7,7 @@ import io.biplane.base.buggify.BuggifyPoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +36,9 @@ class OverridesTest {
               - { at: 300ms, slow_network: { from: n1, to: n2, extra: 1ms..9ms }, for: 500ms }
             horizon: 1s
             """;
+
+    @RegisterExtension
+    private static final Shrinks SHRINKS = new Shrinks();
 
     @TempDir
     private Path folder;
@@ -180,10 +184,7 @@ class OverridesTest {
 
     private String shrunk(int seed, String text) throws Exception {
         Path out = folder.resolve("small.yaml");
-        Session session = new Session();
-        int code = session.run(
-                "shrink", file(text).toString(), "--seed=" + seed, "--budget=3m", "--out=" + out);
-        assertThat(code).as(session.out() + session.err()).isZero();
+        SHRINKS.shrink(file(text), seed, out);
         return Files.readString(out);
     }
 }

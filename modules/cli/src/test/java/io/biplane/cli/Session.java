@@ -64,7 +64,11 @@ public final class Session {
     }
 
     public int run(String... arguments) {
-        CliEnvironment process = new CliEnvironment(
+        return BiplaneCommand.execute(environment(), arguments);
+    }
+
+    CliEnvironment environment() {
+        return new CliEnvironment(
                 in,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
@@ -74,7 +78,6 @@ public final class Session {
                 clock,
                 () -> engine,
                 new Timings(clock, () -> 100));
-        return BiplaneCommand.execute(process, arguments);
     }
 
     /** Words that begin with {@code ./} are paths in a folder. */

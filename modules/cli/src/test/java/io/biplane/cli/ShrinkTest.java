@@ -10,6 +10,7 @@ import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,9 @@ class ShrinkTest {
               always: [no_lost_writes(kv)]
               overall: { kv.unavailable: < 2s, kv.p50: < 100ms }
             """;
+
+    @RegisterExtension
+    private static final Shrinks SHRINKS = new Shrinks();
 
     @TempDir
     private Path folder;
@@ -116,12 +120,8 @@ class ShrinkTest {
                 grace: 2s
                 expect: { overall: { kv.errors: 0 } }
                 """.formatted(timeout));
-        Session session = new Session();
 
-        int code = session.run("shrink", given.toString(), "--out", folder + "/small.yaml");
-
-        assertThat(code).as(session.out() + session.err()).isZero();
-        assertThat(session.out()).contains(told);
+        assertThat(SHRINKS.shrink(given, 1, folder.resolve("small.yaml"))).contains(told);
     }
 
     /** One operation that hangs at the node which still stands would break the bound as before. */
@@ -601,9 +601,7 @@ class ShrinkTest {
     private String shrunk(String scenario) throws Exception {
         Path file = Files.writeString(folder.resolve("given.yaml"), scenario);
         Path out = folder.resolve("small.yaml");
-        Session session = new Session();
-        int code = session.run("shrink", file.toString(), "--seed", "1", "--out", out.toString());
-        assertThat(code).as(session.out() + session.err()).isZero();
+        SHRINKS.shrink(file, 1, out);
         return Files.readString(out).replaceAll("(?m)^#.*", "");
     }
 
@@ -614,17 +612,9 @@ class ShrinkTest {
         Path file = Files.writeString(
                 folder.resolve("closed.yaml"),
                 FAULTS.replace("workload: kv,", "workload: kv, model: closed,"));
-        Session session = new Session();
 
-        session.run(
-                "shrink",
-                file.toString(),
-                "--seed",
-                "1",
-                "--out",
-                "" + folder.resolve("small.yaml"));
-
-        assertThat(session.out()).startsWith("kv.unavailable < 2s with 1 closed load, 1 step, ");
+        assertThat(SHRINKS.shrink(file, 1, folder.resolve("small.yaml")))
+                .startsWith("kv.unavailable < 2s with 1 closed load, 1 step, ");
     }
 
     @Test

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -22,14 +24,13 @@ public final class FreshRun {
 
     private FreshRun() {}
 
-    /** What the new process does: prints the {@link #mark} of each of the file's runs. */
+    /** Takes a build id and files. Runs each file, and prints the {@link #mark} of its run. */
     public static void main(String[] arguments) throws IOException {
         Locale.setDefault(Locale.ROOT);
-        String text = Files.readString(Path.of(arguments[0]), StandardCharsets.UTF_8);
-        Judge judge =
-                new Judge(ScenarioEngine.installed().orElseThrow(), arguments[0], arguments[1]);
-        for (int i = 0; i < Integer.parseInt(arguments[2]); i++) {
-            String mark = judge.run(text, () -> false)
+        ScenarioEngine engine = ScenarioEngine.installed().orElseThrow();
+        for (String file : List.of(arguments).subList(1, arguments.length)) {
+            String mark = new Judge(engine, file, arguments[0])
+                    .run(Files.readString(Path.of(file), StandardCharsets.UTF_8), () -> false)
                     .map(judged -> mark(judged.run()))
                     .orElse("no scenario");
             System.out.print(MARK + mark + "\n");
@@ -53,7 +54,8 @@ public final class FreshRun {
      */
     static List<String> of(Path file, String buildId, int times, BooleanSupplier interrupted)
             throws IOException {
-        List<String> arguments = List.of(file.toString(), buildId, String.valueOf(times));
+        List<String> arguments = new ArrayList<>(List.of(buildId));
+        arguments.addAll(Collections.nCopies(times, file.toString()));
         Path output = Files.createTempFile("biplane-marks", ".txt");
         try {
             Process process = Dependent.process(FreshRun.class.getName(), arguments)

@@ -12,6 +12,7 @@ import io.biplane.search.shrink.Judge.Judged;
 import io.biplane.search.threads.VariantThreads;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,7 @@ public final class Shrinking {
     private final CliEnvironment environment;
     private final Judge judge;
     private final Result result;
+    private final Confirmation confirmation;
 
     /**
      * What it may take.
@@ -36,10 +38,27 @@ public final class Shrinking {
      */
     public record Means(long budgetNanos, int jobs) {}
 
+    /** Runs a result again elsewhere, and compares that run with this process's. */
+    @FunctionalInterface
+    public interface Confirmation {
+        /** @param mark the line that {@link FreshRun} has to print for the file */
+        ExitCode of(Path file, String mark) throws IOException;
+    }
+
+    /** Confirms the result in a new process. */
     public Shrinking(CliEnvironment environment, Judge judge, Result result) {
         this.environment = environment;
         this.judge = judge;
         this.result = result;
+        this.confirmation = this::inNewProcess;
+    }
+
+    public Shrinking(
+            CliEnvironment environment, Judge judge, Result result, Confirmation confirmation) {
+        this.environment = environment;
+        this.judge = judge;
+        this.result = result;
+        this.confirmation = confirmation;
     }
 
     public ExitCode run(Failing failing, Optional<String> variant, Means means)
@@ -129,26 +148,27 @@ public final class Shrinking {
         }
     }
 
-    /** Whether a process that knows nothing of this one sees the same run, again and again. */
     private ExitCode confirm(String text) throws IOException {
-        BooleanSupplier interrupted = environment.interruption()::isRequested;
-        Optional<Judged> own = judge.run(text, interrupted);
+        Optional<Judged> own = judge.run(text, environment.interruption()::isRequested);
         if (own.isEmpty()) {
             return ExitCode.DIVERGED;
         }
-        String mark = FreshRun.mark(own.get().run());
-        List<String> fresh =
-                FreshRun.of(result.path(), judge.buildId(), CONFIRMATIONS, interrupted);
+        return confirmation.of(result.path(), FreshRun.mark(own.get().run()));
+    }
+
+    /** Whether a process that knows nothing of this one sees the same run, again and again. */
+    private ExitCode inNewProcess(Path file, String mark) throws IOException {
+        BooleanSupplier interrupted = environment.interruption()::isRequested;
+        List<String> fresh = FreshRun.of(file, judge.buildId(), CONFIRMATIONS, interrupted);
         if (interrupted.getAsBoolean()) {
             return ExitCode.INTERRUPTED;
         }
         if (!fresh.stream().allMatch(mark::equals)) {
-            say("a new process sees another run of " + result.path() + ": " + fresh + ", and not "
-                    + mark);
+            say("a new process sees another run of " + file + ": " + fresh + ", and not " + mark);
             return ExitCode.DIVERGED;
         }
         if (fresh.size() < CONFIRMATIONS) {
-            say("the process that was to confirm " + result.path() + " has died; replay it");
+            say("the process that was to confirm " + file + " has died; replay it");
             return ExitCode.INCONCLUSIVE;
         }
         return ExitCode.OK;
