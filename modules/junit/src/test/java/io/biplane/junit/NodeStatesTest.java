@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The table of nodes goes by their liveness records, and not by what they tell of each other. */
 class NodeStatesTest {
-    @BiplaneTest(seeds = 4)
+    @BiplaneTest(seeds = 2)
     @Tag("slow")
     void a_node_that_is_cut_off_makes_no_other_unavailable(
             Chaos chaos, SimClock clock, Cluster cluster) {

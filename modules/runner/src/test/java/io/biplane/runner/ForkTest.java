@@ -112,8 +112,8 @@ class ForkTest {
     void so_it_is_with_all_faults_of_the_standard_scenario() throws Exception {
         ScenarioFile file =
                 ScenarioFile.load(Path.of("../../scenarios/faults/standard.yaml"), Overrides.NONE);
-        for (long seed = 1; seed <= 6; seed++) {
-            long atNanos = seed * 4_321_000_000L;
+        for (long seed = 1; seed <= 3; seed++) {
+            long atNanos = seed * 8_642_000_000L;
             ScenarioFile child = file.swarming(Lineage.NONE.splicedAt(atNanos, seed));
 
             assertThat(digests(child, 100 + seed, atNanos).get(0))

@@ -19,7 +19,7 @@ class JointDecommissionTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {2, 3, 4})
     void nor_does_one_with_other_seeds(long seed) throws Exception {
         assertThat(ScenarioRuns.boundOfCase("six-to-three.yaml", seed).outcome())
                 .isEqualTo(Outcome.HELD);

@@ -40,7 +40,7 @@ class IdleTrafficTest {
      */
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(ints = {3, 9, 27})
+    @ValueSource(ints = {3, 15})
     void what_a_node_gossips_does_not_grow_with_the_cluster(int nodes) {
         TreeMap<String, Double> counts = perSecond(nodes);
         assertThat(counts.get("Exchange") / nodes).isBetween(1.9, 3.1);

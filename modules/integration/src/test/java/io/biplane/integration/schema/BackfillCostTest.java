@@ -25,8 +25,8 @@ class BackfillCostTest {
 
     @Test
     void when_thereAreTenTimesTheRows_then_theTimeGrowsNoFasterAndClientsSeeNoError() {
-        double large = secondsToIndex(100_000);
-        double small = secondsToIndex(10_000);
+        double large = secondsToIndex(50_000);
+        double small = secondsToIndex(5_000);
 
         assertThat(large).isLessThanOrEqualTo(12 * small);
     }

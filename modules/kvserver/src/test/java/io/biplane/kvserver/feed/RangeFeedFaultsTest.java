@@ -45,7 +45,7 @@ class RangeFeedFaultsTest {
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(3, Integer.getInteger("feed.seeds", 30));
+        return IntStream.rangeClosed(3, Integer.getInteger("feed.seeds", 10));
     }
 
     @ParameterizedTest

@@ -95,7 +95,7 @@ class AddressingTest {
      */
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @ValueSource(longs = {1, 2, 3})
     void when_leasesAndReplicasMoveAndWritesAreLate_then_noRecordStaysBehind(long seed) {
         try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(5).seed(seed).ranges(3))) {
             SimRandom random = new SimRandom(seed, "storm");

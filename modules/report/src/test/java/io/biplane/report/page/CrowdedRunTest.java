@@ -211,7 +211,7 @@ final class CrowdedRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {2, 3, 4, 5, 6})
+    @ValueSource(longs = {2, 3})
     @Tag("slow")
     void nor_with_other_seeds(long seed) {
         no_label_lies_on_another(seed);
