@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ final class Browser {
     private static Browser shared;
 
     private final ChromeDriver driver;
+
+    /** The warnings and errors of all pages since the test began. */
+    private final List<String> log = new ArrayList<>();
 
     private Browser() {
         ChromeOptions options = new ChromeOptions()
@@ -68,6 +72,8 @@ final class Browser {
         shared.driver.get("about:blank");
         shared.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
         shared.resize(1280, 720);
+        shared.pageErrors();
+        shared.log.clear();
         return shared;
     }
 
@@ -83,6 +89,12 @@ final class Browser {
 
     ChromeDriver driver() {
         return driver;
+    }
+
+    /** The exceptions and rejected promises that no page has caught since the test began. */
+    List<String> pageErrors() {
+        driver.manage().logs().get("browser").forEach(entry -> log.add(entry.getMessage()));
+        return log.stream().filter(line -> line.contains("Uncaught")).distinct().toList();
     }
 
     void resize(int width, int height) {
@@ -155,10 +167,10 @@ final class Browser {
         long endNanos = System.nanoTime() + PATIENCE_NANOS;
         T last = value.get();
         while (!isWanted.test(last)) {
-            if (System.nanoTime() > endNanos) {
+            if (!pageErrors().isEmpty() || System.nanoTime() > endNanos) {
                 throw new AssertionError("waited in vain for " + what + ", last " + last + ", at "
                         + driver.getCurrentUrl() + ":\n" + texts("body")
-                        + "\n" + driver.manage().logs().get("browser").getAll());
+                        + "\n" + log);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             last = value.get();

@@ -11,13 +11,11 @@ import org.openqa.selenium.Keys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-class LessonPanelTest {
+class LessonPanelTest extends BrowserTest {
     private static final String MARKUP = "<img src=x> <b>bold</b>";
 
     @TempDir
     private Path home;
-
-    private final Browser browser = Browser.shared();
 
     /** A new page takes the focus, so that Tab continues in the panel. */
     private void awaitPage(int step, String phase) {

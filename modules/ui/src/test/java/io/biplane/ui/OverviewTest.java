@@ -13,9 +13,7 @@ import java.util.regex.Pattern;
 
 /** Faults as a class sees them: in the charts, in the strips and in the events. */
 @Timeout(300)
-class OverviewTest {
-    private final Browser browser = Browser.shared();
-
+class OverviewTest extends BrowserTest {
     @TempDir
     Path home;
 

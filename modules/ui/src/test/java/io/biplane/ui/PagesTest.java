@@ -15,12 +15,10 @@ import java.util.List;
 
 /** Logins, scoping and the prompt, in one demo of nine nodes. */
 @Timeout(300)
-class PagesTest {
+class PagesTest extends BrowserTest {
     private static final String MARKUP = "<img src=x onerror=document.title=1>";
 
     private static Demo demo;
-
-    private final Browser browser = Browser.shared();
 
     @BeforeAll
     static void start(@TempDir Path home) throws Exception {

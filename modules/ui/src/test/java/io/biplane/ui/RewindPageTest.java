@@ -11,9 +11,7 @@ import java.nio.file.Path;
 
 /** The Rewind dialog, by keyboard. */
 @Timeout(300)
-class RewindPageTest {
-    private final Browser browser = Browser.shared();
-
+class RewindPageTest extends BrowserTest {
     @TempDir
     Path home;
 

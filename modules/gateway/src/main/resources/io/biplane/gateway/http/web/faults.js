@@ -32,7 +32,7 @@ export function offerLink(from, to) {
 export function offerVirtualCluster({ name, system, service_mode, servers }, leaseholders = []) {
   const cluster = prefix(name);
   const started = service_mode === 'shared';
-  const load = [{ label: 'Start a load', line: `\\load start ${name}` }, { label: 'Stop that load', line: `\\load stop ${name}` }];
+  const load = [{ label: 'Start a load', line: `\\load start ${name}` }, { label: 'Stop its loads', line: `\\load stop ${name}` }];
   offer(`Virtual cluster ${name}`, `service mode ${service_mode}`, system ? [
     fault('Take the quorum of its tables', `kill ${cluster}system_quorum`),
     fault('Take the quorum of node liveness', `kill ${cluster}liveness_quorum`),

@@ -3,11 +3,18 @@ import { html, useEffect, useLayoutEffect, useRef, useState } from './lib.js';
 import { send, store, update } from './store.js';
 
 export function Prompt({ state }) {
-  const [chosen, choose] = useState(null);
+  // Only the user changes the target, here or by opening a page. It stays if its virtual cluster is stopped or dropped.
+  const opened = state.cluster === undefined ? undefined : state.cluster ?? '';
+  const seen = useRef(opened);
+  const [target, choose] = useState([opened, state.default_target].find(name => state.names.includes(name)) ?? state.names[0]);
+  useLayoutEffect(() => {
+    if (opened === undefined || opened === seen.current) return;
+    seen.current = opened;
+    choose(opened || state.default_target);
+  }, [opened]);
+  const names = state.names.includes(target) ? state.names : [...state.names, target];
   const history = useRef({ lines: [], at: 0 }).current;
   const log = useRef();
-  useEffect(() => choose(null), [state.cluster]);
-  const target = [chosen, state.cluster, state.default_target].find(name => state.names.includes(name)) ?? state.names[0];
 
   const own = new Set(store.transcript.filter(item => item.echo).map(item => item.line));
   const shown = store.transcript.filter(item => item.echo || item.line === 0 || own.has(item.line));
@@ -42,7 +49,7 @@ export function Prompt({ state }) {
       : item.text && html`<span class=${item.error ? 'error' : null}>${item.text}${'\n'}</span>`)}</pre>
     <form id="prompt" onSubmit=${submit}>
       <select id="target" aria-label="Virtual cluster that statements go to" value=${target} onChange=${event => choose(event.target.value)}>
-        ${state.names.map(name => html`<option key=${name} value=${name}>${name}${'>'}</option>`)}
+        ${names.map(name => html`<option key=${name} value=${name}>${name}${'>'}</option>`)}
       </select>
       <input id="line" name="line" aria-label="SQL statement or command" autocomplete="off" spellcheck=${false} onKeyDown=${recall}
         placeholder=${'SQL as root, or \\? for commands'} />

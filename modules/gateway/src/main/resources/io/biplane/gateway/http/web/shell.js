@@ -62,7 +62,7 @@ function Header({ state }) {
       <${Link} key=${tab.id} href=${address(state.cluster, tab.id)} aria-current=${tab.id === state.page ? 'page' : null}>${tab.title}<//>`)}
     </nav>`}
     ${store.offline && html`<p class="notice bad" role="alert">
-      No answer from this port. If it belongs to a node that is down, open the console's own port, which the demo's banner names.</p>`}
+      No answer from this port. If it belongs to a node that is down, paused or isolated, open the console's own port, which the demo's banner names.</p>`}
     ${state.paused && state.step && html`<p id="last-step" class="notice" role="status">Last event: <code>${state.step}</code></p>`}
   </header>`;
 }

@@ -1,5 +1,7 @@
 // Polls the session and holds what the page shows. No request stays open, so any number of tabs work.
 const POLL_MS = 500;
+/** A paused node accepts the connection and never answers. */
+const SILENCE_MS = 10_000;
 const KEPT = 200;
 
 export const store = {
@@ -22,13 +24,19 @@ const listeners = [];
 let cursor = { epoch: '', after: 0, answer: 0 };
 let request = 0;
 let timer;
+let isRenderDue = false;
 
 export const subscribe = listener => listeners.push(listener);
 
-/** Changes fields of the store and renders again. */
+/** Changes fields of the store, and renders again once the caller is done: it may be an effect of a render. */
 export function update(changes = {}) {
   Object.assign(store, changes);
-  listeners.forEach(listener => listener());
+  if (isRenderDue) return;
+  isRenderDue = true;
+  queueMicrotask(() => {
+    isRenderDue = false;
+    listeners.forEach(listener => listener());
+  });
 }
 
 /** Asks for the state now. The answer to an earlier request is dropped. */
@@ -42,7 +50,7 @@ export async function poll() {
   }
   let state = null;
   try {
-    const answer = await fetch(`/api/v1/cluster?${query}`);
+    const answer = await fetch(`/api/v1/cluster?${query}`, { signal: AbortSignal.timeout(SILENCE_MS) });
     // The same address then has the login form.
     if (answer.status === 401) return location.reload();
     state = await answer.json();
