@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-settings</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-sql</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>

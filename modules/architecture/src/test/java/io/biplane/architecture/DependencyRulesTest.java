@@ -3,8 +3,12 @@ package io.biplane.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
+
+import io.biplane.sql.parse.Secrets;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +22,8 @@ class DependencyRulesTest {
             "raft",
             "checker",
             "settings",
-            "scenario",
             "sql",
+            "scenario",
             "kernel",
             "storage",
             "kv",
@@ -98,7 +102,7 @@ class DependencyRulesTest {
 
     /**
      * The language is bound to a model; who runs it is not its concern. It needs no database to say
-     * that a file is wrong.
+     * that a file is wrong. The exception is the redaction, since labels and messages quote steps.
      */
     @Test
     void the_language_knows_nothing_it_describes() {
@@ -106,8 +110,10 @@ class DependencyRulesTest {
                 .that()
                 .resideInAPackage("io.biplane.scenario..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.biplane.sql..", "io.biplane.raft..", "io.biplane.checker..")
+                .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
+                                "io.biplane.sql..", "io.biplane.raft..", "io.biplane.checker..")
+                        .and(DescribedPredicate.not(
+                                JavaClass.Predicates.equivalentTo(Secrets.class))))
                 .check(MainClasses.ALL);
     }
 

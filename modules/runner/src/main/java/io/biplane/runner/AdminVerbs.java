@@ -15,6 +15,7 @@ import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
@@ -423,7 +424,10 @@ final class AdminVerbs {
                                     progress.complete();
                                 }));
         if (asked.isEmpty()) {
-            progress.check(Outcome.BROKEN, firing.demand(), "no node is up to run: " + statement);
+            progress.check(
+                    Outcome.BROKEN,
+                    firing.demand(),
+                    "no node is up to run: " + Secrets.redact(statement));
             progress.complete();
         }
     }

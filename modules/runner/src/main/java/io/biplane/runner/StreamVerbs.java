@@ -1,7 +1,6 @@
 package io.biplane.runner;
 
 import io.biplane.base.key.Timestamp;
-import io.biplane.base.redact.UriCredentials;
 import io.biplane.runner.VerbExecutor.Firing;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.replication.Operator;
@@ -9,6 +8,7 @@ import io.biplane.runner.replication.StreamSql;
 import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Load;
 import io.biplane.testbed.replication.Leg;
@@ -213,7 +213,7 @@ final class StreamVerbs {
             firing.progress()
                     .awaits(
                             StepOutcome.Ending.CUT_OFF,
-                            "there was no answer to " + UriCredentials.redact(statement));
+                            "there was no answer to " + Secrets.redact(statement));
             send(virtualCluster, statement, result -> {
                 if (result.isSuccess() || hasTakenEffect.getAsBoolean()) {
                     next.run();

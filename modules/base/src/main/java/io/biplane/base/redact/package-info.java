@@ -5,7 +5,8 @@
  *
  * <p>Invariant: redacting twice gives the same text as redacting once.
  *
- * <p>Left out: passwords of SQL users, which the gateway replaces by verifiers.
+ * <p>Left out: SQL statements. {@code Secrets} in the module {@code sql} redacts them, and uses
+ * this package for their URIs.
  *
  * <p>Thread and time: pure functions.
  *

@@ -52,6 +52,11 @@ public record SessionPlan(
      */
     public record Statement(String virtualCluster, String sql) {}
 
+    /** The same with another text of the scenario. */
+    public SessionPlan withScenario(String text) {
+        return new SessionPlan(build, flags, text, seed, home, setUp, externalIoDir);
+    }
+
     /** The virtual cluster of a cluster's clients that name none. */
     public static String homeOf(ClusterSpec cluster) {
         return !cluster.virtualized() || cluster.virtualClusters().isEmpty()

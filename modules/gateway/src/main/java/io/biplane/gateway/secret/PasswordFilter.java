@@ -2,7 +2,7 @@ package io.biplane.gateway.secret;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.biplane.sql.parse.PasswordLiterals;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sqlserver.pgwire.message.ClientStream;
 import io.biplane.sqlserver.pgwire.message.StartupPacket;
 
@@ -178,7 +178,7 @@ public final class PasswordFilter {
         int from = type == 'P' ? Math.min(endOfText(body, 0) + 1, body.length) : 0;
         int to = endOfText(body, from);
         String sql = new String(body, from, to - from, UTF_8);
-        PasswordLiterals.Replaced replaced = Passwords.replaceInSql(sql, standIns);
+        Secrets.Replaced replaced = Passwords.replaceInSql(sql, standIns);
         hasPasswordParameter |= type == 'P' && replaced.hasParameter();
         if (replaced.sql().equals(sql)) {
             return body;

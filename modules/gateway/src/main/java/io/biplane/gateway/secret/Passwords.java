@@ -1,71 +1,58 @@
 package io.biplane.gateway.secret;
 
-import io.biplane.base.redact.UriCredentials;
 import io.biplane.gateway.console.Console;
-import io.biplane.sql.parse.PasswordLiterals;
+import io.biplane.scenario.source.YamlSecrets;
 import io.biplane.sql.parse.Secrets;
-import io.biplane.sql.parse.UriLiterals;
 import io.biplane.sql.user.ScramVerifier;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the passwords in SQL text and prompt lines by their verifiers, and those in replication
- * URIs by stand-ins. Redacts the credentials in storage URIs and the values of secret settings. Any
- * thread.
+ * Applies {@link Secrets} to the inputs of a session, so that they still run: a password becomes
+ * its verifier, and one in a replication URI a stand-in. Any thread.
  */
 public final class Passwords {
-    /** Where a statement that may set a password begins in the YAML of a {@code \fault} step. */
-    private static final Pattern IN_STEP = Pattern.compile(
-            "(?is)\\b(?:create|alter)(?:\\s|/\\*.*?\\*/)++(?:user|role)\\b.*password.*");
+    private static final Pattern FAULT = Pattern.compile("\\s*\\\\fault\\s");
 
-    /** The same for a statement that may have a replication URI. */
-    private static final Pattern SOURCE_IN_STEP = Pattern.compile(
-            "(?is)\\b(?:create|alter)(?:\\s|/\\*.*?\\*/)++(?:virtual|tenant|external)\\b.*");
+    /** A top-level key of a scenario in block style, with all that is below it. */
+    private static final Pattern SECTION =
+            Pattern.compile("(?m)^(?:clusters|timeline):.*+(?:\\n[ -].*+)*+");
 
-    private static final Pattern KEYWORD = Pattern.compile("(?i)password|postgres(?:ql)?:");
-
-    /** A step or statement in a command that may have a URI. */
-    private static final Pattern TAKES_URI =
-            Pattern.compile("(?i)\\b(?:backups?|restore|external|replication)\\b");
+    private static final Pattern BEFORE_ITEM = Pattern.compile("(?m)^(?= *- )");
 
     private Passwords() {}
 
-    /** A line for the prompt: a statement, or a command whose step may hold one. */
+    /** A line for the prompt: a statement, or a command that may hold one. */
     public static String replaceInLine(String typed, StandIns standIns) {
-        if (!typed.strip().startsWith("\\")) {
-            return replaceInSql(typed, standIns).sql();
+        Matcher fault = FAULT.matcher(typed);
+        if (fault.lookingAt()) {
+            return fault.group() + replaceInStep(typed.substring(fault.end()), standIns);
         }
+        // Any other command counts as a statement that does not parse.
         Matcher targeted = Console.TARGETED.matcher(typed);
-        if (targeted.lookingAt()) {
-            return targeted.group()
-                    + replaceInSql(typed.substring(targeted.end()), standIns).sql();
-        }
-        // Under YAML's escapes the SQL lexer would read another statement than the step has.
-        String step = typed.strip().substring(1);
-        if (KEYWORD.matcher(step).find() && (step.contains("\\") || step.contains("''"))) {
-            return Console.ESCAPED_PASSWORD;
-        }
-        Matcher source = SOURCE_IN_STEP.matcher(typed);
-        int sourceAt = source.find() ? source.start() : typed.length();
-        String before = typed.substring(0, sourceAt);
-        String line = (TAKES_URI.matcher(typed).find() ? UriCredentials.redact(before) : before)
-                + UriLiterals.replace(typed.substring(sourceAt), standIns::of).sql();
-        Matcher statement = IN_STEP.matcher(line);
-        if (!statement.find()) {
-            return line;
-        }
-        return line.substring(0, statement.start())
-                + PasswordLiterals.replace(statement.group(), Passwords::verifier)
-                        .sql();
+        int start = targeted.lookingAt() ? targeted.end() : 0;
+        return typed.substring(0, start)
+                + replaceInSql(typed.substring(start), standIns).sql();
     }
 
-    static PasswordLiterals.Replaced replaceInSql(String sql, StandIns standIns) {
-        PasswordLiterals.Replaced uris =
-                UriLiterals.replace(Secrets.maskSettingValues(sql), standIns::of);
-        PasswordLiterals.Replaced all = PasswordLiterals.replace(uris.sql(), Passwords::verifier);
-        return new PasswordLiterals.Replaced(all.sql(), uris.hasParameter() || all.hasParameter());
+    /** The steps and settings of a scenario in block style. */
+    public static String replaceInScenario(String scenario, StandIns standIns) {
+        return SECTION.matcher(scenario).replaceAll(section -> {
+            StringBuilder replaced = new StringBuilder();
+            BEFORE_ITEM
+                    .splitAsStream(section.group())
+                    .forEach(step -> replaced.append(replaceInStep(step, standIns)));
+            return Matcher.quoteReplacement(replaced.toString());
+        });
+    }
+
+    private static String replaceInStep(String yaml, StandIns standIns) {
+        return YamlSecrets.replace(yaml, sql -> replaceInSql(sql, standIns).sql());
+    }
+
+    static Secrets.Replaced replaceInSql(String sql, StandIns standIns) {
+        return Secrets.replace(sql, Passwords::verifier, standIns::of);
     }
 
     /** The server rejects an empty password, and stores a verifier as it is. */

@@ -9,7 +9,7 @@
  * <p>All of it happens before an input enters the simulation. The trace hashes the input, so a
  * replay needs exactly the bytes that entered.
  *
- * <p>Left out: passwords in a scenario file, which a recording holds as written.
+ * <p>Left out: the text of a lesson, which is shown to its students as written.
  *
  * <p>Thread and time: the threads of sockets and prompts; never the simulation's.
  */

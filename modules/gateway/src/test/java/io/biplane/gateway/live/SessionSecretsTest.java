@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.biplane.gateway.live.RawClient.Challenge;
 import io.biplane.gateway.recording.RecordedSession;
+import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.secret.Entropy;
 
 import org.junit.jupiter.api.Test;
@@ -114,8 +115,6 @@ class SessionSecretsTest {
             assertThat(root.query("ALTER USER simple PASSWORD \"hush-6\"")).contains("42601");
             assertThat(extended(root, "ALTER USER simple PASSWORD $1", "\0\1\0\0\0\6hush-7"))
                     .contains("42601");
-            assertThat(typist.type(session, "\\fault sql: 'ALTER USER step PASSWORD ''hush-8'''"))
-                    .contains("type the statement at the prompt");
             assertThat(extended(root, "SELECT $1::STRING", "\0\1\0\0\0\4kept")).contains("kept");
 
             assertThat(logsIn("simple", "hush-1")).isTrue();
@@ -129,6 +128,41 @@ class SessionSecretsTest {
         assertThat(Files.readString(recording, ISO_8859_1).replace(" ", ""))
                 .contains("CREATEUSERsimple")
                 .doesNotContain("hush");
+        replay(recording);
+    }
+
+    @Test
+    void when_secretsAreMistypedOrInTheScenario_then_theRecordingHasNone() throws Exception {
+        Path recording = folder.resolve("session");
+        Ports ports = Ports.free(InetAddress.getLoopbackAddress(), 16_000, 3);
+        port = ports.first();
+        SessionPlan plan = Sessions.plan(1, """
+                timeline:
+                  - { at: 0s, sql: { virtual_cluster: demoapp, statement: "CREATE USER file PASSWORD 'hush-1'" } }
+                """);
+        try (LiveSession session =
+                        new LiveSession(plan, Endpoints.plain(ports), recording, typist);
+                RawClient root = new RawClient(port, "root")) {
+            root.untilReady();
+            String backup = "BACKUP INTO 's3://b' WITH encryption_passphrase = 'hush-2'";
+            assertThat(root.query(backup)).contains("0A000");
+            assertThat(root.query("CRATE USER u PASSWORD 'hush-3'")).contains("42601");
+            assertThat(extended(root, "ALTR USER u PASSWORD $1", "\0\1\0\0\0\6hush-4"))
+                    .contains("42601");
+            assertThat(typist.type(session, "CREATE USER u PASSWRD 'hush-5'")).contains("42601");
+            typist.type(
+                    session,
+                    "\\fault sql: { virtual_cluster: demoapp,"
+                            + " statement: 'CREATE USER step PASSWORD ''hush-6''' }");
+            typist.type(session, "\\time run 1s");
+
+            assertThat(root.query("COPY (SELECT 'kept', 2) TO STDOUT WITH DELIMITER '|'"))
+                    .contains("kept|2");
+            assertThat(logsIn("file", "hush-1")).isTrue();
+            assertThat(logsIn("step", "hush-6")).isTrue();
+        }
+
+        assertThat(Files.readString(recording, ISO_8859_1)).doesNotContain("hush");
         replay(recording);
     }
 

@@ -84,7 +84,7 @@ class ExternalStorageTest {
                 .contains("KEY=redacted")
                 .doesNotContain("hush");
         assertThat(test.error("main", "BACKUP " + uri))
-                .contains("42601", "KEY=redacted")
+                .contains("42601", "'*****'")
                 .doesNotContain("hush");
         assertThat(messages.toString()).contains("KEY=redacted").doesNotContain("hush");
     }

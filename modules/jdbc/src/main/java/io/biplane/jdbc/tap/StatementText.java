@@ -1,6 +1,5 @@
 package io.biplane.jdbc.tap;
 
-import io.biplane.base.redact.UriCredentials;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.types.Kind;
@@ -35,24 +34,15 @@ record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<S
         static final Pattern COMMIT = Pattern.compile("(?i)(COMMIT|END)" + BLOCK);
         static final Pattern ROLLBACK = Pattern.compile("(?i)(ROLLBACK|ABORT)" + BLOCK);
         static final Pattern RELEASE = Pattern.compile("(?i)\\bRELEASE .*cockroach_restart");
-        static final Pattern SENSITIVE =
-                Pattern.compile("(?i)passw|pwd|secret|token|credential|api_?key");
-        static final Pattern FROM_FIRST_LITERAL = Pattern.compile("(?s)(?:'|\\$\\w*\\$).*");
         static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}]+");
     }
 
     static StatementText of(String sql, List<Integer> oids) {
-        String shown = Secrets.redact(sql);
-        boolean namesSecret = Syntax.SENSITIVE.matcher(sql).find();
-        boolean isSensitive = namesSecret || !shown.equals(sql);
-        if (namesSecret) {
-            shown = Syntax.FROM_FIRST_LITERAL.matcher(shown).replaceFirst("'" + Secrets.MASK + "'");
-        }
-        shown = shortened(shown, SQL_CHARS);
+        String shown = shortened(Secrets.redactWithData(sql), SQL_CHARS);
         return new StatementText(
                 shown.isEmpty() ? "(empty query)" : shown,
                 List.copyOf(oids.subList(0, Math.min(oids.size(), PARAMETERS_MAX))),
-                isSensitive,
+                Secrets.isSensitive(sql),
                 List.of());
     }
 
@@ -86,8 +76,7 @@ record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<S
                 kind.filter(type -> type.category() == Kind.Category.NUMERIC).isPresent()
                         ? ""
                         : "'";
-        return text.map(value ->
-                        quote + shortened(UriCredentials.redact(value), VALUE_CHARS) + quote)
+        return text.map(value -> quote + shortened(Secrets.redactText(value), VALUE_CHARS) + quote)
                 .orElse("(" + bytes.length + " bytes)");
     }
 
@@ -102,9 +91,7 @@ record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<S
     /** An error of this statement. Its message is left out if it could quote a secret. */
     String error(String code, String message) {
         return "ERROR " + code
-                + (isSensitive
-                        ? ""
-                        : " " + shortened(UriCredentials.redact(message), MESSAGE_CHARS));
+                + (isSensitive ? "" : " " + shortened(Secrets.redactText(message), MESSAGE_CHARS));
     }
 
     private static String shortened(String text, int chars) {

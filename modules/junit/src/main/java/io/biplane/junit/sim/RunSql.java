@@ -4,6 +4,7 @@ import io.biplane.junit.instance.TestMistake;
 import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
 import io.biplane.runner.shrink.Premises;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
@@ -81,9 +82,9 @@ record RunSql(String virtualCluster) implements Sql {
     private StatementResult successOf(String sql, Object[] parameters) {
         StatementResult result = SqlResults.success(sql, run(sql, parameters));
         if (Statements.isForgotten(result)) {
-            throw RunningTest.mistake(new TestMistake(
-                    "'" + sql + "' would do nothing, as each call has a session of its"
-                            + " own: use transaction(…), or session() for one that stays open"));
+            throw RunningTest.mistake(new TestMistake("'" + Secrets.redact(sql)
+                    + "' would do nothing, as each call has a session of its"
+                    + " own: use transaction(…), or session() for one that stays open"));
         }
         return result;
     }
@@ -111,7 +112,8 @@ record RunSql(String virtualCluster) implements Sql {
                         () -> gateway(cluster, address).isPresent(),
                         PATIENCE_NANOS,
                         LATE_LOOK_NANOS)) {
-            throw new AssertionError("no node could be asked within 30s: '" + sql + "'");
+            throw new AssertionError(
+                    "no node could be asked within 30s: '" + Secrets.redact(sql) + "'");
         }
         SimNode node = fixed != null ? fixed : gateway(cluster, address).orElseThrow();
         AtomicReference<StatementResult> answer = new AtomicReference<>();
@@ -120,8 +122,9 @@ record RunSql(String virtualCluster) implements Sql {
         long promptNanos = Math.min(PROMPT_NANOS, endNanos - test.nowNanos());
         if (!test.runUntil(isAnswered, promptNanos, LOOK_NANOS)
                 && !test.runUntil(isAnswered, endNanos - test.nowNanos(), LATE_LOOK_NANOS)) {
-            throw new AssertionError(node.name() + " has not answered within 30s: '" + sql
-                    + "'; nobody knows whether it takes effect, which it may still do");
+            throw new AssertionError(
+                    node.name() + " has not answered within 30s: '" + Secrets.redact(sql)
+                            + "'; nobody knows whether it takes effect, which it may still do");
         }
         return answer.get();
     }

@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Kind;
 import io.biplane.testbed.client.Statements;
@@ -30,7 +31,7 @@ final class SqlResults {
     /** The same result; throws if it is an error. */
     static StatementResult success(String sql, StatementResult result) {
         result.error().ifPresent(error -> {
-            String text = "'" + sql + "' fails: " + error;
+            String text = "'" + Secrets.redact(sql) + "' fails: " + error;
             throw error.code().equals(SqlState.SYNTAX_ERROR.code())
                     ? RunningTest.mistake(new TestMistake(text))
                     : new AssertionError(text);
@@ -42,12 +43,12 @@ final class SqlResults {
     /** The SQLSTATE; throws if the statement has succeeded or may have. */
     static String refusal(String sql, StatementResult result) {
         SqlError error = result.error()
-                .orElseThrow(() ->
-                        new AssertionError("'" + sql + "' succeeds with " + result.commandTag()));
+                .orElseThrow(() -> new AssertionError(
+                        "'" + Secrets.redact(sql) + "' succeeds with " + result.commandTag()));
         if (error.state() == SqlState.CONNECTION_FAILURE
                 || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
-            throw new AssertionError(
-                    "'" + sql + "' is not refused, and may have been carried out: " + error);
+            throw new AssertionError("'" + Secrets.redact(sql)
+                    + "' is not refused, and may have been carried out: " + error);
         }
         RunningTest.here().noteAnswer();
         return error.code();

@@ -1,5 +1,6 @@
 package io.biplane.scenario.source;
 
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -23,9 +24,16 @@ public record SourcePosition(String file, int line, int column, String snippet) 
         }
     }
 
-    /** Two lines that show the place: the text, and a caret under the column. */
+    /** Two lines that show the place: the text without secrets, and a caret under the column. */
     public String caret() {
-        return "    " + snippet + "\n    " + " ".repeat(column - 1) + "^";
+        String shown = YamlSecrets.redact(snippet);
+        int[] written = snippet.codePoints().toArray();
+        int[] redacted = shown.codePoints().toArray();
+        int firstChange = Arrays.mismatch(written, redacted);
+        int indent = firstChange < 0 || column <= firstChange
+                ? column - 1
+                : Math.max(firstChange, column - 1 + redacted.length - written.length);
+        return "    " + shown + "\n    " + " ".repeat(indent) + "^";
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.biplane.scenario.timeline;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.redact.UriCredentials;
+import io.biplane.sql.parse.Secrets;
 
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,9 @@ public sealed interface AdminVerb extends Verb {
 
         @Override
         public String label(List<List<String>> names) {
-            return "set " + setting + " = " + value + " in " + virtualCluster;
+            return "set " + setting + " = "
+                    + (Secrets.isSecretSetting(setting) ? Secrets.MASK : value) + " in "
+                    + virtualCluster;
         }
     }
 
@@ -82,7 +85,7 @@ public sealed interface AdminVerb extends Verb {
 
         @Override
         public String label(List<List<String>> names) {
-            String line = UriCredentials.redact(statement).strip().replaceAll("\\s+", " ");
+            String line = Secrets.redact(statement).strip().replaceAll("\\s+", " ");
             boolean isLong = line.length() > LABELLED_LENGTH_MAX;
             return name() + " in " + virtualCluster + ": "
                     + (isLong ? line.substring(0, LABELLED_LENGTH_MAX) + "..." : line);

@@ -17,18 +17,11 @@ import java.util.regex.Pattern;
  * <p>It works on tokens, because a statement that does not parse can hold a real password too.
  */
 @NullMarked
-public final class PasswordLiterals {
+final class PasswordLiterals {
     /** Stands for a malformed password. The parser rejects it and quotes it in the error. */
-    private static final String MALFORMED = "password_must_be_a_string_in_single_quotes";
+    static final String MALFORMED = "password_must_be_a_string_in_single_quotes";
 
     private static final Pattern KEYWORD = Pattern.compile("password", Pattern.CASE_INSENSITIVE);
-
-    /**
-     * A script without its passwords.
-     *
-     * @param hasParameter whether a placeholder stands for a password, which the parser rejects
-     */
-    public record Replaced(String sql, boolean hasParameter) {}
 
     private PasswordLiterals() {}
 
@@ -38,9 +31,9 @@ public final class PasswordLiterals {
      *
      * @param substitute maps a password to the value that replaces it
      */
-    public static Replaced replace(String sql, UnaryOperator<String> substitute) {
+    static Secrets.Replaced replace(String sql, UnaryOperator<String> substitute) {
         if (!KEYWORD.matcher(sql).find()) {
-            return new Replaced(sql, false);
+            return new Secrets.Replaced(sql, false);
         }
         CharStream text = CharStreams.fromString(sql);
         BiplaneSqlLexer lexer = new BiplaneSqlLexer(text);
@@ -60,14 +53,14 @@ public final class PasswordLiterals {
                 String literal = literal(token, substitute);
                 replaced.append(literal);
                 if (literal.equals(MALFORMED)) {
-                    return new Replaced(replaced.toString(), hasParameter);
+                    return new Secrets.Replaced(replaced.toString(), hasParameter);
                 }
                 copied = token.getStopIndex() + 1;
             }
             position.advance(token.getType());
         }
         replaced.append(text.getText(Interval.of(copied, text.size() - 1)));
-        return new Replaced(replaced.toString(), hasParameter);
+        return new Secrets.Replaced(replaced.toString(), hasParameter);
     }
 
     private static String literal(Token token, UnaryOperator<String> substitute) {

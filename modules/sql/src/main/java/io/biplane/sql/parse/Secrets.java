@@ -8,9 +8,14 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.Interval;
 import org.jspecify.annotations.NullMarked;
 
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** Removes passwords, URI credentials and secret settings from a statement that others can read. */
+/**
+ * The one redaction of SQL, for logs, reports, recordings and failure messages. It removes
+ * passwords, the credentials in URIs, the values of secret settings, and every string literal of a
+ * statement that does not parse. Pure functions.
+ */
 @NullMarked
 public final class Secrets {
     /** Stands for a secret. Source: CockroachDB's {@code tree.PasswordSubstitution}. */
@@ -19,26 +24,96 @@ public final class Secrets {
     private static final String SECRET_SETTING = "\\.\"?(?:license|client_secret|tls_key)\\b";
     private static final Pattern SETTING = Pattern.compile("(?i)" + SECRET_SETTING);
 
-    /** The rest of the text goes too, so that a malformed value is covered. */
-    private static final Pattern ASSIGNMENT = Pattern.compile(
-            "(?is)(\\bSETTING\\s[^=']{0,200}?" + SECRET_SETTING + "\"?\\s*(?:=|TO\\b)).*");
+    private static final Pattern MENTION = Pattern.compile(
+            "(?i)passw|passphrase|pwd|secret|token|credential|api_?key|" + SECRET_SETTING);
+
+    private static final Pattern FROM_FIRST_LITERAL = Pattern.compile("(?s)(?:'|\\$\\w*\\$).*");
+
+    private static final Pattern ANNOUNCED_LITERAL =
+            Pattern.compile("(?i)((?:passw\\w{0,4}|passphrase|" + SECRET_SETTING
+                    + "\"?)\\s++(?:(?:=|TO\\b)\\s*+)?e?|(?:passphrase|" + SECRET_SETTING
+                    + ")=\\s*+e?)'++(?:[^']++|'')*+'?");
+
+    /**
+     * A script without its secrets.
+     *
+     * @param hasParameter whether a placeholder may stand for a secret; the parser rejects such a
+     *     script
+     */
+    public record Replaced(String sql, boolean hasParameter) {}
 
     private Secrets() {}
 
+    /** A script as it may be shown. */
     public static String redact(String sql) {
-        String withoutSources = UriLiterals.replace(sql, password -> "redacted").sql();
-        String withoutPasswords =
-                PasswordLiterals.replace(withoutSources, password -> MASK).sql();
-        return ASSIGNMENT
-                .matcher(UriCredentials.redact(withoutPasswords))
-                .replaceFirst("$1 '" + MASK + "'");
+        return redactKnown(UnparsedLiterals.mask(sql));
     }
 
     /**
-     * Masks the string values of secret settings and leaves the rest of the script as it is, so
-     * that it can still run. No such setting has an effect in the simulation.
+     * The same for an application's statement, whose data may be secret too. If it mentions a
+     * secret, it is cut at its first literal.
      */
-    public static String maskSettingValues(String sql) {
+    public static String redactWithData(String sql) {
+        String shown = redact(sql);
+        return mentionsSecret(sql)
+                ? FROM_FIRST_LITERAL.matcher(shown).replaceFirst("'" + MASK + "'")
+                : shown;
+    }
+
+    /** Whether an application's statement, its parameters or its error may hold a secret. */
+    public static boolean isSensitive(String sql) {
+        return mentionsSecret(sql) || !redactKnown(sql).equals(sql);
+    }
+
+    /**
+     * For text that is not SQL but may quote some: removes the credentials in URIs, and a literal
+     * after a word such as PASSWORD.
+     */
+    public static String redactText(String text) {
+        String shown = UriCredentials.redact(text);
+        return shown.indexOf('\'') < 0
+                ? shown
+                : ANNOUNCED_LITERAL.matcher(shown).replaceAll("$1'" + MASK + "'");
+    }
+
+    /**
+     * A script that runs as the original would, for a recording. A statement that does not parse
+     * still fails, and URIs in a user's data stay.
+     *
+     * @param password maps a user's password to the value that replaces it
+     * @param sourcePassword the same for the percent-encoded password of a replication URI
+     */
+    public static Replaced replace(
+            String sql, UnaryOperator<String> password, UnaryOperator<String> sourcePassword) {
+        Replaced unparsed = UnparsedLiterals.overwrite(sql);
+        Replaced known = replaceKnown(unparsed.sql(), password, sourcePassword);
+        return new Replaced(known.sql(), unparsed.hasParameter() || known.hasParameter());
+    }
+
+    /** Whether the value of the cluster setting {@code name} is a secret. */
+    public static boolean isSecretSetting(String name) {
+        return SETTING.matcher(name).find();
+    }
+
+    static boolean mentionsSecret(String sql) {
+        return MENTION.matcher(sql).find();
+    }
+
+    private static String redactKnown(String sql) {
+        return UriCredentials.redact(
+                replaceKnown(sql, _ -> MASK, _ -> "redacted").sql());
+    }
+
+    /** The secrets whose places the grammar defines. */
+    private static Replaced replaceKnown(
+            String sql, UnaryOperator<String> password, UnaryOperator<String> sourcePassword) {
+        Replaced uris = UriLiterals.replace(maskSettingValues(sql), sourcePassword);
+        Replaced all = PasswordLiterals.replace(uris.sql(), password);
+        return new Replaced(all.sql(), uris.hasParameter() || all.hasParameter());
+    }
+
+    /** The script can still run, since no secret setting has an effect in the simulation. */
+    private static String maskSettingValues(String sql) {
         if (!isSecretSetting(sql)) {
             return sql;
         }
@@ -46,28 +121,31 @@ public final class Secrets {
         BiplaneSqlLexer lexer = new BiplaneSqlLexer(text);
         lexer.removeErrorListeners();
         StringBuilder masked = new StringBuilder();
-        StringBuilder sinceKeyword = new StringBuilder();
-        boolean isInSetting = false;
+        StringBuilder name = new StringBuilder();
+        boolean isInName = false;
+        boolean isInSecret = false;
         int copied = 0;
         for (Token token : lexer.getAllTokens()) {
-            if (token.getType() == BiplaneSqlLexer.SETTING) {
-                isInSetting = true;
-                sinceKeyword.setLength(0);
-            } else if (token.getType() == BiplaneSqlLexer.SEMICOLON) {
-                isInSetting = false;
-            } else if (isInSetting && !PasswordLiterals.isString(token.getType())) {
-                sinceKeyword.append(token.getType() == BiplaneSqlLexer.TO ? "=" : token.getText());
-            } else if (isInSetting && isSecretSetting(sinceKeyword.toString())) {
+            if (token.getType() == BiplaneSqlLexer.SEMICOLON) {
+                isInName = false;
+                isInSecret = false;
+            } else if (token.getType() == BiplaneSqlLexer.SETTING) {
+                isInName = true;
+                name.setLength(0);
+            } else if (isInName
+                    && (token.getType() == BiplaneSqlLexer.TO || token.getText().equals("="))) {
+                isInName = false;
+                isInSecret = isSecretSetting(name.toString());
+            } else if (isInName) {
+                name.append(token.getText());
+            } else if (isInSecret
+                    && (PasswordLiterals.isString(token.getType())
+                            || UnparsedLiterals.isBareValue(token))) {
                 masked.append(text.getText(Interval.of(copied, token.getStartIndex() - 1)))
                         .append("'" + MASK + "'");
                 copied = token.getStopIndex() + 1;
             }
         }
         return masked + text.getText(Interval.of(copied, text.size() - 1));
-    }
-
-    /** Whether the value of the cluster setting {@code name} is a secret. */
-    public static boolean isSecretSetting(String name) {
-        return SETTING.matcher(name).find();
     }
 }

@@ -133,7 +133,8 @@ public final class SqlParser {
         };
         return new SqlException(
                 SqlState.SYNTAX_ERROR,
-                what + " at or near \"" + UriCredentials.redact(token.getText()) + "\"",
+                what + " at or near \"" + UriCredentials.redact(UnparsedLiterals.shown(token))
+                        + "\"",
                 position);
     }
 

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * <p>It works on tokens, because a statement that does not parse can hold real credentials too.
  */
 @NullMarked
-public final class UriLiterals {
+final class UriLiterals {
     /** The first two words of the statements that take a URI, supported or not. */
     private static final Pattern TAKES_URI = Pattern.compile(
             "(?is)(backup|restore|import|export) .*|(create|alter) (external|schedule|backup|changefeed|virtual|tenant)");
@@ -52,9 +52,9 @@ public final class UriLiterals {
     private UriLiterals() {}
 
     /** @param substitute maps a password, still percent-encoded, to the text that replaces it */
-    public static PasswordLiterals.Replaced replace(String sql, UnaryOperator<String> substitute) {
+    static Secrets.Replaced replace(String sql, UnaryOperator<String> substitute) {
         if (!MAY_HAVE_URI.matcher(sql).find()) {
-            return new PasswordLiterals.Replaced(sql, false);
+            return new Secrets.Replaced(sql, false);
         }
         CharStream text = CharStreams.fromString(sql);
         BiplaneSqlLexer lexer = new BiplaneSqlLexer(text);
@@ -80,7 +80,7 @@ public final class UriLiterals {
                 tokens.add(token);
             }
         } while (token.getType() != Token.EOF);
-        return new PasswordLiterals.Replaced(replaced.toString(), hasParameter);
+        return new Secrets.Replaced(replaced.toString(), hasParameter);
     }
 
     private static String replace(

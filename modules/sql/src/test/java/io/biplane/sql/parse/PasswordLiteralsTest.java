@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordLiteralsTest {
-    private static PasswordLiterals.Replaced replace(String sql) {
+    private static Secrets.Replaced replace(String sql) {
         return PasswordLiterals.replace(sql, password -> "<" + password + ">");
     }
 
@@ -38,7 +38,7 @@ class PasswordLiteralsTest {
                 "SELECT 'CREATE USER a PASSWORD ''x'''"
             })
     void other_text_is_unchanged(String sql) {
-        assertThat(replace(sql)).isEqualTo(new PasswordLiterals.Replaced(sql, false));
+        assertThat(replace(sql)).isEqualTo(new Secrets.Replaced(sql, false));
     }
 
     @ParameterizedTest
@@ -55,7 +55,7 @@ class PasswordLiteralsTest {
     void a_placeholder_is_reported_and_does_not_parse() {
         String sql = "ALTER USER a PASSWORD $1";
 
-        assertThat(replace(sql)).isEqualTo(new PasswordLiterals.Replaced(sql, true));
+        assertThat(replace(sql)).isEqualTo(new Secrets.Replaced(sql, true));
         assertThatThrownBy(() -> SqlParser.parse(sql)).hasMessageContaining("syntax error");
     }
 }

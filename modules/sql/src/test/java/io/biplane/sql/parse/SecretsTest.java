@@ -1,6 +1,9 @@
 package io.biplane.sql.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.biplane.sql.error.SqlException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,8 +14,7 @@ class SecretsTest {
     void when_aScriptSetsASecret_then_onlyThatValueIsMasked() {
         String script = "SELECT '😀'; SET CLUSTER SETTING enterprise.LICENSE TO '%s';"
                 + " SELECT 'SET CLUSTER SETTING enterprise.license = ''kept'''";
-        assertThat(Secrets.maskSettingValues(script.formatted("hunter2")))
-                .isEqualTo(script.formatted(Secrets.MASK));
+        assertThat(recorded(script.formatted("hunter2"))).isEqualTo(script.formatted(Secrets.MASK));
     }
 
     @ParameterizedTest
@@ -20,6 +22,15 @@ class SecretsTest {
             strings = {
                 "ALTER USER ada WITH PASSWORD 'hunter2'",
                 "ALTER USER ada PASSWORD hunter2",
+                "CRATE USER ada PASSWRD 'hunter2'",
+                "CRATE USER ada PASSWORD hunter2",
+                "CRATE USER ada PASSWORD \"hunter2\"",
+                "CRATE USER ada PASSWRD $$hunter2$$",
+                "CRATE USER ada PASSWRD e'hunter2",
+                "SELECT '😀', 1; SELEC '😀'; SELEC b'hunter2'; SELECT 2",
+                "CREATE USER \"ada PASSWORD 'hunter2'",
+                "BACKUP TABLE t INTO 's3://b' WITH encryption_passphrase = 'hunter2'",
+                "SET CLUSTER SETTING enterprise.license = hunter2",
                 "BACKUP INTO 's3://b/p?AWS_SECRET_ACCESS_KEY=hunter2'",
                 "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2@east'",
                 "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2?x@east'",
@@ -30,16 +41,37 @@ class SecretsTest {
             })
     void when_aStatementHoldsASecret_then_itIsRemoved(String sql) {
         assertThat(Secrets.redact(sql)).doesNotContain("hunter2").startsWith(sql.substring(0, 12));
+        assertThat(recorded(sql)).doesNotContain("hunter2");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "COPY t FROM STDIN WITH DELIMITER '|'",
                 "UPDATE cars SET license = 'B-1' WHERE password = 'a'",
                 "SET CLUSTER SETTING cluster.organization = 'a.license = b'"
             })
     void when_itHoldsNone_then_itIsUnchanged(String sql) {
         assertThat(Secrets.redact(sql)).isEqualTo(sql);
+        assertThat(recorded(sql)).isEqualTo(sql);
+    }
+
+    @Test
+    void when_oneStatementDoesNotParse_then_onlyItsLiteralsGo_and_positionsStay() {
+        String script = "SELECT '😀'; /* 'a' */ SELECT '%s' FRM t; SELECT 'kept'";
+
+        assertThat(recorded(script.formatted("😀''s"))).isEqualTo(script.formatted("****"));
+        assertThat(Secrets.redact(script.formatted("a"))).isEqualTo(script.formatted("*****"));
+    }
+
+    @Test
+    void when_aLiteralIsTheMistake_then_theRecordedStatementStillFails() {
+        assertThatThrownBy(() -> SqlParser.parse(recorded("UPDATE t SET secret = e'\\u12'")))
+                .isInstanceOf(SqlException.class);
+    }
+
+    private static String recorded(String sql) {
+        return Secrets.replace(sql, _ -> "verifier", _ -> "stand-in").sql();
     }
 
     @Test

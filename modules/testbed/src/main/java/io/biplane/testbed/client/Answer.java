@@ -3,6 +3,7 @@ package io.biplane.testbed.client;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.StatementResult;
 
 import java.util.Optional;
@@ -25,7 +26,8 @@ final class Answer {
 
     /** What a statement counts as that nobody answered. */
     static StatementResult none(String sql) {
-        SqlError error = SqlError.of(SqlState.CONNECTION_EXCEPTION, "no node answered: " + sql);
+        SqlError error = SqlError.of(
+                SqlState.CONNECTION_EXCEPTION, "no node answered: " + Secrets.redact(sql));
         return StatementResult.failed(error, new WorkCounters());
     }
 }

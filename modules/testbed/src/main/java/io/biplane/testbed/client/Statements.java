@@ -1,6 +1,7 @@
 package io.biplane.testbed.client;
 
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -41,7 +42,7 @@ public final class Statements {
         if (result.isSuccess() || ran.isRepeated() && isDoneAlready(result)) {
             return result;
         }
-        String failure = sql + ": " + result.error().orElseThrow();
+        String failure = Secrets.redact(sql) + ": " + result.error().orElseThrow();
         throw new SetUpFailed(
                 isTransient(result) ? failure : "refused while setting up: " + failure);
     }

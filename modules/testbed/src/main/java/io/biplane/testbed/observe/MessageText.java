@@ -4,8 +4,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.internal.AdaptMessage;
 import akka.pattern.StatusReply;
 
-import io.biplane.base.redact.UriCredentials;
 import io.biplane.kernel.trace.TraceNames;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.testbed.detail.Message;
 
 import java.lang.reflect.InvocationTargetException;
@@ -286,7 +286,12 @@ public final class MessageText {
         line.append('(');
         for (int i = 0; i < form.names.size(); i++) {
             line.append(i == 0 ? "" : ", ").append(form.names.get(i)).append('=');
-            value(form.read(i, record), depth + 1);
+            Object component = form.read(i, record);
+            value(
+                    component instanceof String text && form.names.get(i).equals("sql")
+                            ? Secrets.redact(text)
+                            : component,
+                    depth + 1);
         }
         line.append(')');
     }
@@ -302,7 +307,7 @@ public final class MessageText {
     }
 
     private void word(String text) {
-        String flat = UriCredentials.redact(text).replace('\n', ' ');
+        String flat = Secrets.redactText(text).replace('\n', ' ');
         line.append(flat.length() <= WORD_MAX ? flat : flat.substring(0, WORD_MAX - 1) + "…");
     }
 }
