@@ -22,9 +22,6 @@ public final class Console {
     /** Name of the inbox's and the egress's channel. */
     public static final String CHANNEL = "console";
 
-    /** Is submitted in place of a command whose password could not be replaced by its verifier. */
-    public static final String ESCAPED_PASSWORD = "\\fault (a step with a password and escapes)";
-
     /** Matches {@code \vc in NAME SQL} up to the statement, also if the name was forgotten. */
     public static final Pattern TARGETED =
             Pattern.compile("\\s*\\\\vc\\s+in\\s+(?:(?!(?i:create|alter|set)\\s)\\S+\\s+)?");
@@ -48,7 +45,7 @@ public final class Console {
         add(time);
         add(new FaultCommand(run, steps));
         add(new VirtualClusterCommand(statement));
-        add(new LoadCommand(watch, statement));
+        add(new LoadCommand(watch, statement, new RunningLoads(watch, this::news)));
         add(new DemoCommands(run, steps, statement, new NodeOperations(simulation, this::news)));
         simulation.inbox().onInput(CHANNEL, line -> perform((String) line));
     }
@@ -100,11 +97,6 @@ public final class Console {
     /** Carries out a line that follows from recorded input, and is not recorded itself. */
     public void perform(String line, Answer answer) {
         String trimmed = line.strip();
-        if (trimmed.equals(ESCAPED_PASSWORD)) {
-            answer.error("a step with a password cannot have backslashes or doubled quotes;"
-                    + " type the statement at the prompt: ALTER USER ada PASSWORD 'it''s'");
-            return;
-        }
         if (!trimmed.startsWith("\\")) {
             statement.perform(trimmed, answer);
             return;

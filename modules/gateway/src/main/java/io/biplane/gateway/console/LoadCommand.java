@@ -10,7 +10,7 @@ import io.biplane.testbed.workload.KvWorkload;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.TreeMap;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,14 +38,12 @@ final class LoadCommand implements ConsoleCommand {
 
     private final SessionWatch watch;
     private final Statement statement;
-    /** By the full name of the virtual cluster. */
-    private final TreeMap<String, Started> started = new TreeMap<>();
+    private final RunningLoads loads;
 
     private int count;
 
-    private record Started(Load load, long atNanos) {}
-
-    LoadCommand(SessionWatch watch, Statement statement) {
+    LoadCommand(SessionWatch watch, Statement statement, RunningLoads loads) {
+        this.loads = loads;
         this.watch = watch;
         this.statement = statement;
     }
@@ -63,7 +61,6 @@ final class LoadCommand implements ConsoleCommand {
             return;
         }
         String name = form.group(3) == null ? statement.virtualCluster() : form.group(3);
-        started.values().removeIf(load -> watch.nowNanos() - load.atNanos() >= LASTS_NANOS);
         statement.cluster(form.group(2), answer).ifPresent(cluster -> {
             if (form.group(1).equals("stop")) {
                 stop(cluster.fullName(name), answer);
@@ -84,13 +81,13 @@ final class LoadCommand implements ConsoleCommand {
                 .isPresent()) {
             answer.error("cannot create the table " + TABLE + " in " + full + ": "
                     + created.error().get().message());
-        } else if (started.containsKey(full)) {
+        } else if (loads.in(full).stream().anyMatch(loads::isJoined)) {
             answer.error("a load already runs in " + full + "; \\load stop " + full + " ends it");
         } else {
             // The underscore keeps it apart from the loads of a scenario.
             LoadConfig config = LoadConfig.of("load_" + ++count, full, WORKLOAD)
                     .withSchedule(new Schedule(false, RATE_PER_SECOND, 0, LASTS_NANOS, 0));
-            started.put(full, new Started(watch.run().loads().join(config), watch.nowNanos()));
+            loads.join(config);
             watch.probes().start();
             answer.last(config.clients() + " clients send " + RATE_PER_SECOND
                     + " operations a second to the table " + TABLE + " of " + full);
@@ -98,14 +95,11 @@ final class LoadCommand implements ConsoleCommand {
     }
 
     private void stop(String virtualCluster, Answer answer) {
-        Started running = started.remove(virtualCluster);
-        if (running == null) {
-            answer.error("\\load start has started no load in " + virtualCluster);
+        List<Load> running = loads.in(virtualCluster);
+        if (running.isEmpty()) {
+            answer.error("no load runs in " + virtualCluster);
         } else {
-            Load load = running.load();
-            load.stop();
-            // Pending operations get their time before the clients close their sessions.
-            watch.run().simulation().after(load.config().timeoutNanos(), load::end);
+            running.forEach(loads::stop);
             answer.last("the load in " + virtualCluster + " is stopped");
         }
     }

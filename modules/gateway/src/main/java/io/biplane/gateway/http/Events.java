@@ -82,6 +82,7 @@ final class Events {
     }
 
     void follow(SessionWatch watch) {
+        NodeStarts starts = new NodeStarts();
         watch.run().simulation().trace().onStateChange(event -> {
             if (event instanceof TraceEvent.StateChanged changed
                     && changed.change() instanceof SqlServerChange.TenantStarted started) {
@@ -89,8 +90,9 @@ final class Events {
                         SimClusters.beside(event.host(), started.name()),
                         started.tenant().value());
             }
+            List<TraceEvent> due = starts.due(event);
             if (watch.run().hasStarted()) {
-                add(event, watch.nowNanos());
+                due.forEach(one -> add(one, watch.nowNanos()));
             }
         });
         watch.faults().onChange(window -> add(window, watch.nowNanos()));

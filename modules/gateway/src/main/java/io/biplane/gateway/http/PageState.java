@@ -147,8 +147,12 @@ final class PageState {
         } catch (TimeoutException busy) {
             state.put("busy", true);
             refuse(503, "The simulation is busy. This page will update when it continues.");
-        } catch (ExecutionException bug) {
-            refuse(500, "This page failed, which is a bug in Biplane: " + bug.getCause());
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof ContentUnknown unknown) {
+                refuse(503, String.valueOf(unknown.getMessage()));
+            } else {
+                refuse(500, "This page failed, which is a bug in Biplane: " + failure.getCause());
+            }
         }
     }
 

@@ -31,7 +31,8 @@ import java.util.regex.Pattern;
  *   /api/v1/prompt         POST: the same, and waits for the answer: {@link AwaitedLines}
  * </pre>
  *
- * <p>The first three need no login, as in the modelled system, and are served by nodes only.
+ * <p>The first three need no login, as in the modelled system, and are served by nodes only. A node
+ * that is {@linkplain SilentNodes silent} answers nothing.
  */
 final class Routes implements HttpHandler {
     /** A line at the console is no longer than that. */
@@ -68,6 +69,9 @@ final class Routes implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
+            if (node.isPresent() && !site.silent().awaitAnswering(node.get())) {
+                return;
+            }
             Reply reply = new Reply(exchange);
             reply.header("Cache-Control", "no-store");
             reply.header("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'");

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 final class Site {
     private final Logins logins;
     private final String cookie;
+    private final SilentNodes silent = new SilentNodes();
     private Runnable refresh = () -> {};
     private volatile ClusterStatus status = ClusterStatus.NONE;
     private volatile Map<String, NodeMetrics> metrics = new TreeMap<>();
@@ -32,6 +33,7 @@ final class Site {
         return () -> refresh = () -> {
             metrics = registry.read();
             status = watch.status();
+            silent.look(cluster);
         };
     }
 
@@ -42,6 +44,10 @@ final class Site {
 
     Logins logins() {
         return logins;
+    }
+
+    SilentNodes silent() {
+        return silent;
     }
 
     String cookie() {

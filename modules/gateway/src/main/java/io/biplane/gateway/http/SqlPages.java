@@ -1,12 +1,17 @@
 package io.biplane.gateway.http;
 
+import io.biplane.base.key.Span;
 import io.biplane.gateway.watch.SqlActivity;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.JobTable;
 import io.biplane.sqlserver.status.ListedSession;
 
 import org.jspecify.annotations.NullMarked;
@@ -106,7 +111,17 @@ final class SqlPages {
         return sql.length() <= 300 ? sql : sql.substring(0, 300) + " …";
     }
 
+    /** Without a running replica, stored rows read as none. */
+    private static void requireReplica(PageQuery query, Span span, String rows) {
+        RangeDescriptor range = query.cluster().ranges(span).get(0);
+        if (query.cluster().invariants().contents().values(range, span).isEmpty()) {
+            throw new ContentUnknown("The " + rows + " are stored in " + range.id()
+                    + ", and every node with a replica of it is down. Restart one to see them.");
+        }
+    }
+
     static Jobs jobs(PageQuery query) {
+        requireReplica(query, JobTable.span(query.tenant()), "jobs");
         boolean isComplete = query.view().has(SystemPrivilege.VIEWJOB)
                 || query.view().has(SystemPrivilege.CONTROLJOB);
         List<JobRecord> jobs = query.cluster()
@@ -134,6 +149,10 @@ final class SqlPages {
     }
 
     static List<Database> databases(PageQuery query) {
+        requireReplica(
+                query,
+                CatalogKeys.descriptors(TenantKeys.prefix(query.tenant())),
+                "definitions of the tables");
         CatalogSnapshot catalog = query.cluster().storedTables().catalogOf(query.tenant());
         return catalog.databases().stream()
                 .filter(database ->

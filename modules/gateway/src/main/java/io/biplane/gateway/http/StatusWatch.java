@@ -141,10 +141,19 @@ final class StatusWatch {
     private ClusterStatus.VirtualCluster virtualCluster(TenantRecord row) {
         return new ClusterStatus.VirtualCluster(
                 row,
-                new TreeMap<>(of(row.name())),
+                serving(row.name()),
                 crossings.getOrDefault(row.id(), ClusterStatus.Crossings.NONE),
                 users.getOrDefault(row.id(), Directory.NONE).users(),
                 authenticationRules(row.id(), row.name()));
+    }
+
+    /** A node accepts no connections until its start is over, though its SQL servers may be up. */
+    private Map<String, Integer> serving(String name) {
+        TreeMap<String, Integer> serving = new TreeMap<>(of(name));
+        serving.entrySet()
+                .removeIf(server ->
+                        server.getValue() == 0 && !cluster.node(server.getKey()).isReady());
+        return serving;
     }
 
     /** Of the running SQL servers; while none runs, of all that did. */

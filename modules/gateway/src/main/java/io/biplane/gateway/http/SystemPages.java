@@ -5,12 +5,9 @@ import io.biplane.gateway.http.ClusterStatus.VirtualCluster;
 import io.biplane.gateway.watch.FaultLog;
 import io.biplane.gateway.watch.Streams;
 import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
-import io.biplane.testbed.cluster.Availability;
-import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.result.FaultWindow;
 
@@ -19,7 +16,6 @@ import org.jspecify.annotations.NullMarked;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.LongStream;
 
 /** The content of the pages of the system virtual cluster. */
@@ -113,31 +109,19 @@ final class SystemPages {
 
     static List<Range> ranges(PageQuery query, ClusterStatus status) {
         SimCluster cluster = query.cluster(status);
-        Set<String> withoutQuorum = Availability.withoutQuorum(query.watch().clusters());
         return cluster.ranges().stream()
                 .map(range -> new Range(
                         range.id().toString(),
                         KeyPrinter.print(range.span().start()),
                         owner(range, status),
                         role(range, cluster),
-                        withoutQuorum.contains(status.fullName(range.id().toString()))
-                                ? "unavailable"
-                                : isWhole(range, cluster, status) ? "healthy" : "under-replicated",
+                        query.watch().ranges().of(cluster, range).word(),
                         cluster.leaseholder(range.id()).map(cluster::nameOf),
                         cluster.leader(range.id()).map(cluster::nameOf),
                         range.replicas().stream()
                                 .map(replica -> cluster.nameOf(replica.node()))
                                 .toList()))
                 .toList();
-    }
-
-    private static boolean isWhole(
-            RangeDescriptor range, SimCluster cluster, ClusterStatus status) {
-        return range.replicas().stream()
-                .filter(ReplicaDescriptor::isVoter)
-                .allMatch(replica -> status.node(cluster.nameOf(replica.node()))
-                        .filter(NodeStatus::isLive)
-                        .isPresent());
     }
 
     private static String role(RangeDescriptor range, SimCluster cluster) {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -85,10 +86,14 @@ public final class WebConsole implements AutoCloseable {
      *
      * @param addresses of each cluster
      * @param typist takes lines for the session's console and gives their numbers; any thread
+     * @param isWorking whether a rewind or a {@code \time run} is under way; any thread
      * @param trouble is told of a port that cannot be opened
      */
     public WebConsole(
-            List<Address> addresses, ToLongFunction<String> typist, Consumer<String> trouble) {
+            List<Address> addresses,
+            ToLongFunction<String> typist,
+            BooleanSupplier isWorking,
+            Consumer<String> trouble) {
         System.setProperty(REQUEST_LIMIT, System.getProperty(REQUEST_LIMIT, REQUEST_LIMIT_SECONDS));
         this.addresses = List.copyOf(addresses);
         this.trouble = trouble;
@@ -101,7 +106,7 @@ public final class WebConsole implements AutoCloseable {
         }
         this.backend = new Backend(sites);
         route("console", line -> Map.of("line", typist.applyAsLong(line.strip())));
-        this.awaited = new AwaitedLines(typist);
+        this.awaited = new AwaitedLines(typist, isWorking, AwaitedLines.PATIENCE);
         route("prompt", awaited::ask);
     }
 

@@ -111,7 +111,7 @@ public final class LiveSession implements AutoCloseable {
             Path recording,
             Optional<Path> logFolder,
             Listener listener) {
-        this.plan = plan;
+        this.plan = plan.withScenario(Passwords.replaceInScenario(plan.scenario(), standIns));
         this.listener = listener;
         this.logs = logFolder.map(folder -> new SessionLogs(folder, listener::trouble));
         List<WebConsole.Address> addresses = endpoints.stream()
@@ -126,7 +126,8 @@ public final class LiveSession implements AutoCloseable {
                 .toList();
         this.web = addresses.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new WebConsole(addresses, this::type, listener::trouble));
+                : Optional.of(
+                        new WebConsole(addresses, this::type, this::isWorking, listener::trouble));
         web.ifPresent(console -> console.share("rewind", () -> rewindPercent));
         List<Integer> firstPorts =
                 endpoints.stream().map(cluster -> cluster.ports().first()).toList();
@@ -135,7 +136,7 @@ public final class LiveSession implements AutoCloseable {
         this.current = first;
         web.ifPresent(console ->
                 console.share("lesson", () -> current.world().lesson().map(LessonCommand::page)));
-        this.recorder = new Recorder(recording, plan, listener::trouble);
+        this.recorder = new Recorder(recording, this.plan, listener::trouble);
         recorder.firstPorts(firstPorts);
         this.sockets =
                 new SocketServer(inboxOf(first), endpoints.get(0).encryption().get(), standIns);
@@ -332,6 +333,10 @@ public final class LiveSession implements AutoCloseable {
      */
     public long type(String line) {
         return lines.type(Passwords.replaceInLine(line, standIns));
+    }
+
+    private boolean isWorking() {
+        return lines.rewind().isPresent() || current.tempo().isSkippingAhead();
     }
 
     /** The HTTP side, for adding routes; empty without HTTP ports. */

@@ -14,8 +14,8 @@ final class PacerTempo implements Tempo {
     private final Pacer pacer;
     private final StepWatch steps;
     private double factor = 1;
-    /** Written and read on the simulation's thread. */
-    private Hurry hurry = Hurry.NEVER;
+    /** Written on the simulation's thread. */
+    private volatile Hurry hurry = Hurry.NEVER;
     /** Whether virtual time stands still; read by others. */
     private volatile boolean isPaused;
 
@@ -40,6 +40,11 @@ final class PacerTempo implements Tempo {
 
     boolean isPaused() {
         return isPaused;
+    }
+
+    /** Whether a stretch of virtual time passes as fast as it can. */
+    boolean isSkippingAhead() {
+        return hurry == Hurry.ALWAYS && !isPaused;
     }
 
     /** The simulation's thread. */

@@ -2,6 +2,8 @@ package io.biplane.gateway.watch;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.keys.Keyspace;
 import io.biplane.runner.LiveRun;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.change.SqlServerChange;
@@ -32,6 +34,7 @@ public final class Probes {
     private static final int KEPT = 1_000;
 
     private final LiveRun run;
+    private final RangeHealth ranges;
     /** The virtual clusters that have ever served. */
     private final TreeMap<String, Plane> planes = new TreeMap<>();
 
@@ -93,6 +96,7 @@ public final class Probes {
                             .policy()
                             .refusalToAdd(cluster.storedTables()::tenants)
                             .map(SqlError::message)
+                            .or(() -> obstacleToSplit(cluster))
                     : Optional.empty();
         }
 
@@ -118,9 +122,25 @@ public final class Probes {
         }
     }
 
-    Probes(LiveRun run) {
+    Probes(LiveRun run, RangeHealth ranges) {
+        this.ranges = ranges;
         this.run = run;
         run.simulation().trace().onStateChange(this::onEvent);
+    }
+
+    /**
+     * A new virtual cluster is split off the last range. That takes a range id, and updates meta.
+     */
+    private Optional<String> obstacleToSplit(SimCluster cluster) {
+        List<RangeDescriptor> all = cluster.ranges();
+        return all.stream()
+                .filter(range -> range.equals(all.getLast())
+                        || range.span().contains(Keyspace.META.start())
+                        || range.span().contains(Keyspace.LAST_RANGE_ID))
+                .filter(range -> ranges.of(cluster, range) == RangeHealth.State.UNAVAILABLE)
+                .findFirst()
+                .map(range ->
+                        "splitting off its range needs " + range.id() + ", which is unavailable");
     }
 
     /** The abilities that are probed in a virtual cluster. */

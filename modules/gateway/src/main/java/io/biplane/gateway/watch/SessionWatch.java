@@ -7,6 +7,7 @@ import io.biplane.testbed.cluster.SimClusters;
 public final class SessionWatch {
     private final LiveRun run;
     private final Traffic traffic;
+    private final RangeHealth ranges;
     private final Probes probes;
     private final FaultLog faults;
     private final SqlActivity activity;
@@ -15,7 +16,8 @@ public final class SessionWatch {
     public SessionWatch(LiveRun run) {
         this.run = run;
         this.traffic = new Traffic(run);
-        this.probes = new Probes(run);
+        this.ranges = new RangeHealth(run);
+        this.probes = new Probes(run, ranges);
         this.faults = new FaultLog(run);
         this.activity = new SqlActivity(run);
         this.streams = new Streams(run);
@@ -36,6 +38,10 @@ public final class SessionWatch {
 
     public Traffic traffic() {
         return traffic;
+    }
+
+    public RangeHealth ranges() {
+        return ranges;
     }
 
     public Probes probes() {

@@ -22,6 +22,8 @@ import io.biplane.testbed.cluster.SimCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +33,19 @@ import java.util.TreeMap;
 /** The probes agree with the statements that they stand for, and the charts with the clients. */
 class SessionWatchTest {
     private static final long SECOND = 1_000_000_000L;
+
+    private static final String COUNT_SESSIONS =
+            "SELECT '(' || count(*) || ' sessions)' FROM [SHOW SESSIONS]";
+
+    /** As {@code --with-load} writes it. */
+    private static final String WITH_LOAD = """
+            scenario: watched
+            clusters:
+              demo: { nodes: 1, storage: heap, virtual_clusters: { app: { ranges: 1 } } }
+            load:
+              kv: { virtual_cluster: app, workload: kv, clients: 2, rate: 10/s }
+            horizon: 90m
+            """;
 
     private final Map<Long, ConsoleOutput> answers = new TreeMap<>();
     private LiveRun run;
@@ -165,6 +180,37 @@ class SessionWatchTest {
         type("\\load stop");
         run.simulation().runFor(11 * SECOND);
         assertThat(type(count)).contains("1 sessions");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER VIRTUAL CLUSTER app RENAME TO old", "DROP VIRTUAL CLUSTER app"})
+    void when_aNamePassesOn_then_itsLoadsHaveEnded(String removal) throws Exception {
+        start(WITH_LOAD);
+        type("\\load start");
+        type("\\vc stop app");
+        assertThat(type("\\vc in system " + removal)).contains("VIRTUAL CLUSTER");
+        type("\\vc in system CREATE VIRTUAL CLUSTER app");
+        type("\\vc start app");
+        run.simulation().runFor(5 * SECOND);
+
+        assertThat(type(COUNT_SESSIONS)).contains("(1 sessions)");
+        assertThat(type("\\load start")).contains("8 clients");
+    }
+
+    @Test
+    void when_aServiceIsRestarted_then_itsLoadsGoOn_until_oneLineStopsThemAll() throws Exception {
+        start(WITH_LOAD);
+        type("\\load start");
+        type("\\vc stop app");
+        run.simulation().runFor(3 * SECOND);
+        type("\\vc start app");
+        run.simulation().runFor(10 * SECOND);
+        assertThat(type(COUNT_SESSIONS)).contains("(11 sessions)");
+
+        assertThat(type("\\load stop app")).contains("stopped");
+        run.simulation().runFor(11 * SECOND);
+        assertThat(type(COUNT_SESSIONS)).contains("(1 sessions)");
+        assertThat(type("\\load stop app")).contains("no load runs in app");
     }
 
     /** An epoch lease outlives the quorum of its range. */
