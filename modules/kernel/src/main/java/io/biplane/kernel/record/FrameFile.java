@@ -49,7 +49,10 @@ public final class FrameFile {
             long generation, long lengthBytes, long bodiesEnd, long durableBytes, long toldBytes) {}
 
     /** A length of the file that a sync may cover. */
-    public record Point(long generation, long lengthBytes) {}
+    public record Point(long generation, long lengthBytes) {
+        /** Every file has reached it. */
+        public static final Point START = new Point(0, 0);
+    }
 
     private FrameFile(String name, AppendFile file, Extent extent) {
         this.name = name;
@@ -65,6 +68,16 @@ public final class FrameFile {
      * @throws DamagedStoreException when something durable is missing; the file is left as it is
      */
     public static FrameFile open(String name, AppendFile file, Consumer<byte[]> visitor) {
+        return open(name, file, Point.START, visitor);
+    }
+
+    /**
+     * The same for a file of which more is known than its own frames say.
+     *
+     * @param synced a point up to which it was durable
+     */
+    public static FrameFile open(
+            String name, AppendFile file, Point synced, Consumer<byte[]> visitor) {
         Optional<byte[]> content = file.content();
         if (content.isEmpty()) {
             FrameFile made = new FrameFile(name, file, new Extent(0, 0, 0, 0, 0));
@@ -76,6 +89,7 @@ public final class FrameFile {
         if (extent.lengthBytes() == 0 || extent.lengthBytes() < extent.durableBytes()) {
             throw damaged(name, extent, content.get());
         }
+        checkReaches(name, extent, synced);
         FrameFile opened = new FrameFile(name, file, extent);
         if (extent.lengthBytes() < content.get().length) {
             opened.replace(found.bodies);
@@ -87,11 +101,13 @@ public final class FrameFile {
     /**
      * Reads a file that was synced behind its last mark, so that it cannot end torn.
      *
+     * @param synced a point up to which it was durable
      * @param visitor is shown its bodies, in order
      * @throws DamagedStoreException when it is not there, or does not end with a mark of all its
      *     records
      */
-    public static void readSealed(String name, AppendFile file, Consumer<byte[]> visitor) {
+    public static void readSealed(
+            String name, AppendFile file, Point synced, Consumer<byte[]> visitor) {
         byte[] content = file.content().orElse(new byte[0]);
         Found found = Found.in(content);
         Extent extent = found.extent;
@@ -100,7 +116,22 @@ public final class FrameFile {
                 || extent.toldBytes() < extent.bodiesEnd()) {
             throw damaged(name, extent, content);
         }
+        checkReaches(name, extent, synced);
         found.bodies.forEach(visitor);
+    }
+
+    /** A point of an earlier generation says nothing, since the file was replaced after it. */
+    private static void checkReaches(String name, Extent whole, Point synced) {
+        if (whole.generation() < synced.generation()) {
+            throw new DamagedStoreException(name, "it is an outdated copy");
+        }
+        if (whole.generation() == synced.generation()
+                && whole.lengthBytes() < synced.lengthBytes()) {
+            throw new DamagedStoreException(
+                    name,
+                    "only " + whole.lengthBytes() + " of the " + synced.lengthBytes()
+                            + " bytes that were synced are intact");
+        }
     }
 
     private static DamagedStoreException damaged(String name, Extent whole, byte[] content) {
@@ -178,6 +209,11 @@ public final class FrameFile {
     /** What a sync asked for now covers. */
     public Point point() {
         return new Point(extent.generation(), extent.lengthBytes());
+    }
+
+    /** The end of the last record. Marks after it may be lost without harm. */
+    public Point recordsEnd() {
+        return new Point(extent.generation(), extent.bodiesEnd());
     }
 
     /** A sync that covers {@code synced} has succeeded; a mark notes it. */

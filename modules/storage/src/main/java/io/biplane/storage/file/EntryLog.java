@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
  * goes. So no change that an older file needs is ever dropped. Source: Rosenblum and Ousterhout,
  * "The Design and Implementation of a Log-Structured File System" (SOSP 1991), section 3.
  *
- * <p>A {@link LogManifest} lists the files, so that a missing one is detected.
+ * <p>A {@link LogManifest} lists the files, so that a missing one is detected. Each has a
+ * {@link SyncedLength}, so that a missing end is.
  *
  * <p>After a call to the files has failed, all later changes and forces fail: see
  * {@link FailStopCalls}.
@@ -54,6 +55,7 @@ public final class EntryLog implements AutoCloseable {
     private final FileCalls calls;
     private final Path directory;
     private final String prefix;
+    private final String syncedPrefix;
     private final Path manifestPath;
     private final int segmentBytes;
     /** What the files before the last count, by number. */
@@ -68,7 +70,7 @@ public final class EntryLog implements AutoCloseable {
     /** The file that grows. */
     private Segment last;
 
-    private record Segment(long number, ForcedFile file, FrameFile frames) {}
+    private record Segment(long number, ForcedFile file, FrameFile frames, SyncedLength synced) {}
 
     /** Sees changes again, in order. */
     public interface Replay {
@@ -83,6 +85,7 @@ public final class EntryLog implements AutoCloseable {
         this.calls = new FailStopCalls(calls);
         this.directory = directory;
         this.prefix = name + ".log.";
+        this.syncedPrefix = name + ".synced.";
         this.manifestPath = directory.resolve(name + ".manifest");
         this.segmentBytes = segmentBytes;
     }
@@ -134,6 +137,10 @@ public final class EntryLog implements AutoCloseable {
         return directory.resolve(prefix + number);
     }
 
+    private SyncedLength synced(long number) {
+        return new SyncedLength(calls, directory.resolve(syncedPrefix + number));
+    }
+
     private List<Long> numbersWithoutGap() throws IOException {
         List<Long> numbers = numbers();
         LogManifest needed = needed(numbers);
@@ -178,17 +185,20 @@ public final class EntryLog implements AutoCloseable {
 
     private Segment open(long number, Consumer<byte[]> visitor) {
         ForcedFile file = new ForcedFile(calls, path(number));
-        return new Segment(number, file, FrameFile.open(prefix + number, file, visitor));
+        SyncedLength synced = synced(number);
+        FrameFile frames = FrameFile.open(prefix + number, file, synced.read(), visitor);
+        return new Segment(number, file, frames, synced);
     }
 
     /** The number of a missing file is not reused: the gap shows until the log is rewritten. */
-    private void beginAfter(List<Long> present) {
+    private void beginAfter(List<Long> present) throws IOException {
         LogManifest needed = needed(present);
         firstNumber = needed.first();
         begin(needed.last() + 1);
     }
 
-    private void begin(long number) {
+    private void begin(long number) throws IOException {
+        synced(number).delete(); // left if somebody deleted a log file and the manifest
         last = open(number, unused -> {});
         writeManifest();
     }
@@ -202,7 +212,8 @@ public final class EntryLog implements AutoCloseable {
     }
 
     private void readFrames(long number, Consumer<byte[]> visitor) {
-        FrameFile.readSealed(prefix + number, new ForcedFile(calls, path(number)), visitor);
+        ForcedFile file = new ForcedFile(calls, path(number));
+        FrameFile.readSealed(prefix + number, file, synced(number).read(), visitor);
     }
 
     /** Forces a file and notes in it that all of it is durable: from now on a gap is damage. */
@@ -214,6 +225,8 @@ public final class EntryLog implements AutoCloseable {
         }
         // Also without news: the mark of the last force is not durable itself.
         segment.file().force();
+        segment.synced().write(segment.frames().recordsEnd());
+        segment.synced().force();
     }
 
     /** Makes the last file ready for another to follow it. */
@@ -357,6 +370,7 @@ public final class EntryLog implements AutoCloseable {
     }
 
     private void drop(long number) throws IOException {
+        synced(number).delete();
         calls.delete(path(number));
         calls.forceDirectory(directory);
         fullBytes -= full.remove(number);
@@ -366,14 +380,17 @@ public final class EntryLog implements AutoCloseable {
     public void force() throws IOException {
         Segment covered;
         FrameFile.Point end;
+        FrameFile.Point recordsEnd;
         synchronized (this) {
             covered = last;
             end = covered.frames().point();
+            recordsEnd = covered.frames().recordsEnd();
         }
         covered.file().force();
         synchronized (this) {
             if (covered == last && covered.frames().hasNews()) {
                 covered.frames().onSynced(end);
+                covered.synced().write(recordsEnd);
             }
         }
     }

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Adapter;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 
+import io.biplane.kernel.record.Frame;
 import io.biplane.storage.plugin.PlainWorld;
 
 import org.junit.jupiter.api.Test;
@@ -20,17 +21,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A journal that lacks a log file recovers every acknowledged event, or does not open. */
+/** A journal that lacks a log file, or its end, recovers every acknowledged event, or does not open. */
 @Timeout(300)
 class MissingLogFileTest {
     private static final Config SMALL = ConfigFactory.parseString("""
             biplane.persistence.journal.sizing.entries = 1000
             biplane.persistence.snapshot-store.sizing { entries = 1000, value-bytes = 64 }
             """);
+
+    /** A new log file has two marks. */
+    private static final int EMPTY_LOG_BYTES = 2 * Frame.HEADER_BYTES;
 
     @TempDir
     Path directory;
@@ -74,6 +80,62 @@ class MissingLogFileTest {
         Files.delete(directory.resolve("journal.log.1"));
 
         assertThatThrownBy(() -> sign("cy")).hasMessageContaining("journal.log.1 is missing");
+    }
+
+    /** Cut before its first event, at the end of a record, so that what is left looks whole. */
+    @ParameterizedTest
+    @ValueSource(strings = {"journal.log.1", "journal.log.2"})
+    void when_aLogFileHasLostItsEndAfterAKill_then_openingNamesItUntilItIsBack(String name)
+            throws IOException {
+        signAndDie("ada");
+        signAndDie("bob");
+        byte[] whole = cut(name, EMPTY_LOG_BYTES);
+
+        assertThatThrownBy(() -> sign("cy")).hasMessageContaining(name + ": only 72 of the");
+
+        Files.write(directory.resolve(name), whole);
+        assertThat(sign("cy")).isEqualTo("ada bob cy");
+    }
+
+    @Test
+    void when_theLastFileIsCutWithinAnEvent_then_itOpensOnlyWithoutItsSyncedLength()
+            throws IOException {
+        signAndDie("ada");
+        signAndDie("bob");
+        cut("journal.log.2", EMPTY_LOG_BYTES + 40);
+
+        assertThatThrownBy(() -> sign("cy")).hasMessageContaining("journal.log.2");
+        assertThat(directory.resolve("journal.log.2")).hasSize(EMPTY_LOG_BYTES + 40);
+
+        Files.delete(directory.resolve("journal.synced.2"));
+        assertThat(sign("cy")).isEqualTo("ada cy");
+    }
+
+    @Test
+    void when_theLastFileIsCutAfterACleanShutdown_then_theLogIsRebuiltFromTheMap()
+            throws IOException {
+        sign("ada");
+        sign("bob");
+        cut("journal.log.2", EMPTY_LOG_BYTES);
+
+        assertThat(signAndDie("cy")).isEqualTo("ada bob cy");
+        assertThat(sign("di")).isEqualTo("ada bob cy di");
+    }
+
+    @Test
+    void when_anUnacknowledgedTailIsTorn_then_theJournalOpens() throws IOException {
+        signAndDie("ada");
+        Files.writeString(directory.resolve("journal.log.1"), "BPRF torn", StandardOpenOption.APPEND);
+
+        assertThat(signAndDie("bob")).isEqualTo("ada bob");
+        assertThat(sign("cy")).isEqualTo("ada bob cy");
+    }
+
+    /** Returns what the file held. */
+    private byte[] cut(String name, int lengthBytes) throws IOException {
+        byte[] whole = Files.readAllBytes(directory.resolve(name));
+        Files.write(directory.resolve(name), Arrays.copyOf(whole, lengthBytes));
+        return whole;
     }
 
     /** The kill after {@code cy} makes the next process depend on the log alone. */
