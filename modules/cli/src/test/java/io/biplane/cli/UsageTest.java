@@ -115,14 +115,14 @@ class UsageTest {
         Path file = Files.writeString(folder.resolve("a.yaml"), """
                 scenario: a
                 clusters:
-                  e: { settings: { server.time_until_store_dead: 80s, server.eventlog.ttl: 24h } }
+                  e: { settings: { server.time_until_store_dead: 80s, server.rangelog.ttl: 24h } }
                 load: { kv: { workload: kv } }
                 """);
         assertThat(session.run("lint", file.toString())).isEqualTo(0);
         assertThat(session.err().lines())
                 .containsExactly(
-                        file + ":3:55: note: setting 'server.eventlog.ttl' is stored and shown,"
-                                + " but has no effect in the simulation; it needs purging the event log");
+                        file + ":3:55: note: setting 'server.rangelog.ttl' is stored and shown,"
+                                + " but has no effect in the simulation; it needs the range log");
         assertThat(session.out()).contains("a.yaml: ok");
     }
 

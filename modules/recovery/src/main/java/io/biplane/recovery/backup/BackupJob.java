@@ -14,10 +14,17 @@ import io.biplane.sqlserver.job.JobEnd;
 import io.biplane.sqlserver.job.ScheduledJobType;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.JobStatus;
 import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.transaction.KvPort;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The job type of BACKUP. */
 public final class BackupJob implements ScheduledJobType {
@@ -50,6 +57,33 @@ public final class BackupJob implements ScheduledJobType {
                                         state.result().encode(),
                                         transaction -> finish(job, transaction, plan, state)))))
                 .recover(error -> Promise.failed(withHint(error, plan)));
+    }
+
+    /**
+     * The last backup of each chain that has grown since its collection's latest full backup. An
+     * incremental finds by that row that the chain is this cluster's.
+     */
+    @Override
+    public Set<Long> stillNeeded(List<JobRecord> jobs) {
+        TreeMap<String, TreeMap<String, JobRecord>> lastByChain = new TreeMap<>();
+        jobs.stream()
+                .filter(job -> job.status() == JobStatus.SUCCEEDED)
+                .sorted(Comparator.comparing(job -> BackupPlan.of(job).end()))
+                .forEach(job -> {
+                    BackupPlan plan = BackupPlan.of(job);
+                    TreeMap<String, JobRecord> chains =
+                            lastByChain.computeIfAbsent(plan.uri(), _ -> new TreeMap<>());
+                    if (plan.full().isEmpty()) {
+                        chains.clear();
+                        chains.put(BackupState.of(job).orElseThrow().folder(), job);
+                    } else {
+                        chains.put(plan.full(), job);
+                    }
+                });
+        return lastByChain.values().stream()
+                .flatMap(chains -> chains.values().stream())
+                .map(JobRecord::id)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether replication brought the job here. Its folder then belongs to the source's job. */

@@ -133,7 +133,7 @@ public final class BackupPlanner {
                     Manifest previous = chain.last().manifest();
                     if (!isOwn || !previous.coverage().tenant().equals(source.tenant())) {
                         throw needsFull("previous BACKUP " + chain.last().folder()
-                                + " belongs to another cluster");
+                                + " belongs to another cluster, or its job has expired");
                     }
                     checkNoFailoverSince(previous, source.row());
                     checkContinues(previous, statement.targets().isCluster(), end);

@@ -52,6 +52,11 @@ final class Publisher {
         this.catalogs = new CatalogImport(TenantKeys.prefix(plan.target()));
     }
 
+    /** The same for another owner of the restored objects. */
+    Publisher as(String owner) {
+        return new Publisher(plan, metadata, source, owner);
+    }
+
     /** Reads the target's catalog, and fails unless the restored objects fit into it. */
     Promise<CatalogSnapshot> check(KvTransaction transaction) {
         return catalogs.load(transaction).then(this::check);

@@ -13,6 +13,8 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.control.DroppedOwners;
+import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.LeaseHolders;
 import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.control.Transactions;
@@ -64,7 +66,7 @@ public final class RestoreJob implements JobType {
                 .flatMap(state -> new Ingestion(
                                 job, plan, collection, chain, state, metadata.catalog())
                         .run()
-                        .flatMap(ingested -> finish(job.control(), plan, publisher, state)));
+                        .flatMap(ingested -> finish(job, plan, publisher, state)));
     }
 
     /** Reserves the table ids. An attempt that fails before its checkpoint leaves them unused. */
@@ -84,12 +86,21 @@ public final class RestoreJob implements JobType {
     }
 
     private static Promise<JobEnd> finish(
-            ControlContext context, RestorePlan plan, Publisher publisher, RestoreState state) {
+            JobContext job, RestorePlan plan, Publisher publisher, RestoreState state) {
+        ControlContext context = job.control();
         if (plan.unit() != RestorePlan.Unit.VIRTUAL_CLUSTER) {
             return Promise.ready(new JobEnd.Succeeded(
                     state.encode(),
-                    transaction -> publisher.publish(
-                            transaction, state.firstTableId(), () -> LeaseHolders.await(context))));
+                    // The user may have been dropped during this attempt.
+                    transaction -> new Jobs(context)
+                            .table()
+                            .get(transaction, job.id())
+                            .flatMap(stored -> publisher
+                                    .as(DroppedOwners.ownerOfResults(stored))
+                                    .publish(
+                                            transaction,
+                                            state.firstTableId(),
+                                            () -> LeaseHolders.await(context)))));
         }
         return Transactions.run(
                         context.kv(),

@@ -14,6 +14,7 @@ import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
+import io.biplane.sqlserver.control.DroppedOwners;
 import io.biplane.sqlserver.control.SettingRules;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.RowCodec;
@@ -94,7 +95,7 @@ final class SystemRows {
     /** A user whom the target has too keeps that id, and so the session that runs the restore. */
     private Promise<Boolean> replaceUsers(KvTransaction transaction) {
         return Transactions.scan(transaction, SystemTables.users(target), new ArrayList<>())
-                .map(rows -> {
+                .flatMap(rows -> {
                     TreeMap<String, UserRow> before = new TreeMap<>();
                     for (ScanPage.Pair row : rows) {
                         before.put(
@@ -109,7 +110,9 @@ final class SystemRows {
                                                     ? replacing(before.get(name), name, row)
                                                     : row)
                                             .encode()));
-                    return true;
+                    before.keySet().removeAll(metadata.users().keySet());
+                    before.remove(UserRecord.ROOT);
+                    return DroppedOwners.detach(transaction, target, before.keySet());
                 });
     }
 

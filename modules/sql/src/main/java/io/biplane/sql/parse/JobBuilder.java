@@ -55,8 +55,27 @@ final class JobBuilder {
                         .map(name -> item(column(name)))
                         .toList(),
                 Optional.of(table("jobs")),
-                Optional.ofNullable(context.jobIds())
-                        .map(named -> isIn("job_id", ids(named, false))));
+                Optional.of(
+                        context.jobIds() == null
+                                ? isRecent()
+                                : isIn("job_id", ids(context.jobIds(), false))));
+    }
+
+    /** Unfinished, or finished within 12 hours. Source: CockroachDB "SHOW JOBS". */
+    private Expr isRecent() {
+        Expr since = new Expr.Binary(
+                Expr.BinaryOperator.SUBTRACT,
+                new Expr.FunctionCall("now", List.of(), false, false, position),
+                new Expr.Cast(
+                        new Expr.StringLiteral("12 hours", position),
+                        new Expr.TypeName("interval", List.of(), false, position),
+                        position),
+                position);
+        return new Expr.Binary(
+                Expr.BinaryOperator.OR,
+                new Expr.IsTest(column("finished"), Expr.TruthTest.NULL, false, position),
+                new Expr.Binary(Expr.BinaryOperator.GT, column("finished"), since, position),
+                position);
     }
 
     /** @param skipsFinished whether FOR SCHEDULE means only the jobs that have not finished */

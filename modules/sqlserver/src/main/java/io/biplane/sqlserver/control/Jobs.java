@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
@@ -62,8 +63,13 @@ public final class Jobs {
 
     /** All jobs, by id. */
     public Promise<List<JobRecord>> all(KvTransaction transaction) {
-        return Transactions.scan(
-                        transaction, JobTable.span(context.server().tenant()), new ArrayList<>())
+        return all(transaction, context.server().tenant());
+    }
+
+    /** Those of any virtual cluster whose keys the transaction may read. */
+    static Promise<List<JobRecord>> all(KvTransaction transaction, TenantId owner) {
+        JobTable table = new JobTable(owner);
+        return Transactions.scan(transaction, JobTable.span(owner), new ArrayList<>())
                 .map(rows -> rows.stream()
                         .map(row -> table.read(row.key(), row.value()))
                         .toList());

@@ -62,7 +62,14 @@ final class UserStatements {
             return change(
                             context,
                             rows -> UserDependencies.check(
-                                    rows, context.server().tenant(), drop.names()),
+                                            rows, context.server().tenant(), drop.names())
+                                    .flatMap(_ -> DroppedOwners.detach(
+                                            rows,
+                                            context.server().tenant(),
+                                            drop.names().stream()
+                                                    .map(Name::text)
+                                                    .filter(name -> !RESERVED.contains(name))
+                                                    .toList())),
                             (rows, stored) -> drop(context, rows, stored, drop))
                     .flatMap(done ->
                             LeaseHolders.awaitAfter("the change", context).map(read -> done));

@@ -2,6 +2,11 @@ package io.biplane.sqlserver.job;
 
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Promise;
+import io.biplane.sqlserver.record.JobRecord;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 
 /**
  * One kind of job. An instance serves all jobs of its kind on a node, and keeps no state. Source:
@@ -31,5 +36,14 @@ public interface JobType {
      */
     default boolean isTransient(SqlError error, int failures) {
         return false;
+    }
+
+    /**
+     * The ids of finished jobs whose rows must outlast {@code jobs.retention_time}.
+     *
+     * @param jobs all of this type
+     */
+    default Set<Long> stillNeeded(List<JobRecord> jobs) {
+        return Collections.emptySet();
     }
 }

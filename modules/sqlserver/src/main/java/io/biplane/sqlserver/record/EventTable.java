@@ -50,6 +50,11 @@ public final class EventTable {
         return KeyEncoding.tableSpan(prefix, TABLE_ID);
     }
 
+    /** The rows older than a wall time. */
+    public Span before(long atNanos) {
+        return new Span(span().start(), KeyEncoding.int8PrimaryKey(prefix, TABLE_ID, atNanos));
+    }
+
     public Entry read(Key key, byte[] value) {
         Object[] row = stored.row(key, value);
         SystemRows.checkFormat(stored, row[2], FORMAT);

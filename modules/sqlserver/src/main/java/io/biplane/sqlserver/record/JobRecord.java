@@ -72,6 +72,21 @@ public record JobRecord(
                 0);
     }
 
+    public JobRecord ownedBy(String next) {
+        return new JobRecord(
+                id,
+                spec,
+                next,
+                createdAtNanos,
+                modifiedAtNanos,
+                status,
+                progress,
+                error,
+                claim,
+                dueAtNanos,
+                failures);
+    }
+
     /** The job once its work can no longer be undone. */
     public JobRecord notCancelable() {
         JobSpec fixed = new JobSpec(

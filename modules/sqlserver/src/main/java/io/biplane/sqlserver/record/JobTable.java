@@ -127,6 +127,12 @@ public final class JobTable {
         queue.replace(transaction, JobQueue.JobEntry.of(before), JobQueue.JobEntry.of(after));
     }
 
+    /** Deletes a finished job, which has no entry in the queue. */
+    public void delete(KvTransaction transaction, JobRecord job) {
+        transaction.delete(
+                KeyEncoding.int8PrimaryKey(TenantKeys.prefix(tenant), TABLE_ID, job.id()));
+    }
+
     private static Object[] row(JobRecord job, long modifiedAtNanos) {
         JobSpec spec = job.spec();
         JobProgress progress = job.progress();

@@ -28,6 +28,11 @@ public record ScheduleRecord(
         return nextRunAtNanos.isEmpty();
     }
 
+    public ScheduleRecord ownedBy(String next) {
+        return new ScheduleRecord(
+                id, spec, next, createdAtNanos, nextRunAtNanos, state, lastJobId, payload);
+    }
+
     public ScheduleRecord paused() {
         return new ScheduleRecord(
                 id, spec, owner, createdAtNanos, OptionalLong.empty(), state, lastJobId, payload);

@@ -44,6 +44,7 @@ import io.biplane.sqlserver.flow.FlowServer;
 import io.biplane.sqlserver.job.JobRegistry;
 import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.job.JobScheduler;
+import io.biplane.sqlserver.job.Retention;
 import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.ReaderTime;
 import io.biplane.sqlserver.record.TenantRecord;
@@ -88,6 +89,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final JobRegistry jobs;
     private final OrphanedChanges orphans;
     private final JobScheduler scheduler;
+    private final Retention retention;
     private final RpcServices rpc;
     private final StatisticsFlush statistics;
     private final FlowRegistry registry;
@@ -182,6 +184,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 new JobRunner.Setup(ports, setup.coordinator(), state),
                 tenant.id().isSystem() ? setup.rpc().services() : List.of());
         this.scheduler = new JobScheduler(own, setup.jobTypes());
+        this.retention = new Retention(own, setup.jobTypes());
         this.instance = new SqlInstance(setup, own, kv);
         this.zones = new ZoneReconciler(own);
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
@@ -331,6 +334,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                     polled.due(JobQueue.JobEntry.class), polled.instances(), drainer.isDraining());
             if (!drainer.isDraining()) {
                 polled.due(JobQueue.ScheduleEntry.class).forEach(scheduler::onDue);
+                retention.onPoll();
             }
         }
     }

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A journal that lacks a log file, or its end, recovers every acknowledged event, or does not open. */
+/** A journal with a missing or cut log file recovers every acknowledged event, or does not open. */
 @Timeout(300)
 class MissingLogFileTest {
     private static final Config SMALL = ConfigFactory.parseString("""
@@ -125,7 +125,8 @@ class MissingLogFileTest {
     @Test
     void when_anUnacknowledgedTailIsTorn_then_theJournalOpens() throws IOException {
         signAndDie("ada");
-        Files.writeString(directory.resolve("journal.log.1"), "BPRF torn", StandardOpenOption.APPEND);
+        Files.writeString(
+                directory.resolve("journal.log.1"), "BPRF torn", StandardOpenOption.APPEND);
 
         assertThat(signAndDie("bob")).isEqualTo("ada bob");
         assertThat(sign("cy")).isEqualTo("ada bob cy");
