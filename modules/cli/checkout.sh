@@ -91,8 +91,6 @@ build() {
         grep 'ERROR' "$log" | head -n 20 >&2
         die "the build failed" "its whole output is in $log"
     fi
-    # Nobody's first command should compete with the training run.
-    making=${making:-wait}
     mv "$root/target/.layout-now" "$layout"
     mv "$root/target/.build-started" "$stamp"
 }

@@ -1,5 +1,5 @@
 # The run from which Java makes the AOT cache. It touches what most scenarios touch: both kinds of lease,
-# two workloads, faults, a drain, a restart and every report. A first build waits for it, so keep it small.
+# two workloads, faults, a drain, a restart and every report. It runs after every build, so keep it small.
 scenario: training for the AOT cache
 clusters:
   east:
