@@ -1,9 +1,11 @@
 package io.biplane.report.past;
 
+import io.biplane.scenario.source.YamlSecrets;
+
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines of two texts that are not in both, by the longest common subsequence. */
+/** Lines of two scenarios that are not in both, by the longest common subsequence. */
 public final class TextDifference {
     private TextDifference() {}
 
@@ -34,11 +36,18 @@ public final class TextDifference {
                 j++;
             } else if (j == second.size()
                     || i < first.size() && lengths[i + 1][j] >= lengths[i][j + 1]) {
-                lines.add(new Line(true, first.get(i++)));
+                lines.add(new Line(true, shown(first, i++)));
             } else {
-                lines.add(new Line(false, second.get(j++)));
+                lines.add(new Line(false, shown(second, j++)));
             }
         }
         return lines;
+    }
+
+    /** Without secrets. The line before it may name the setting whose value it has. */
+    private static String shown(List<String> lines, int index) {
+        String before = index == 0 ? "" : lines.get(index - 1);
+        String both = YamlSecrets.redact(before + "\n" + lines.get(index));
+        return both.substring(both.lastIndexOf('\n') + 1);
     }
 }
