@@ -336,7 +336,8 @@ final class SwarmDraw {
     }
 
     /**
-     * Whether the file says something of it; of versions also by steps and settings that need one.
+     * Whether the file says something of it; of versions also by steps, settings and features that
+     * need one.
      */
     private boolean isWritten(KeyPath path) {
         String last = path.end(1);
@@ -344,9 +345,11 @@ final class SwarmDraw {
             return true;
         }
         return last.equals("version")
-                ? Stream.of("version", "settings")
-                        .anyMatch(key -> names(file, key)
-                                || compared.stream().anyMatch(one -> one.keys().contains(key)))
+                ? LaterFeatures.areUsedIn(file)
+                        || Stream.of("version", "settings")
+                                .anyMatch(key -> names(file, key)
+                                        || compared.stream()
+                                                .anyMatch(one -> one.keys().contains(key)))
                 : stands(file, path.keys());
     }
 
