@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * The opening words of a summary and of a report: the first step and its duration, the clients'
- * errors, and the worst latency per variant.
+ * The opening words of a summary and of a report: the step that did the most harm and its duration,
+ * the clients' errors, and the worst latency per variant.
  *
  * <p>For example: "Drained n3 in 2.2 s with no errors. Full scans peaked at 49 ms with
  * virtualization and 8 ms without." The step is that of the first variant. Errors and latencies are
@@ -58,7 +58,7 @@ public final class Headline {
 
     private String step() {
         VariantResult first = result.variants().get(0);
-        Optional<FaultWindow> step = first.changingSteps().stream().findFirst();
+        Optional<FaultWindow> step = Culprit.of(first);
         if (step.isEmpty()) {
             return "Ran for " + Durations.seconds(first.trace().endedAtNanos());
         }
@@ -97,7 +97,7 @@ public final class Headline {
                                 .mapToLong(OperationTotal::errors)
                                 .sum()))
                 .toList();
-        // A later step may have caused the errors, so they get a clause of their own.
+        // Other steps may have caused errors too, so they get a clause of their own.
         return errors.stream().allMatch(value -> value.amount() == 0)
                 ? " with no errors"
                 : " and clients saw " + perVariant(errors, Headline::errorCount);
