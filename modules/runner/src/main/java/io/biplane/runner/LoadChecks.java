@@ -4,6 +4,7 @@ import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.own.OwnClass;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
@@ -18,6 +19,7 @@ import io.biplane.testbed.workload.BankWorkload;
 import io.biplane.testbed.workload.RecordsWorkload;
 
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Checks of one load's whole history; asked at the end of a run, and again for a stored one. */
 public final class LoadChecks {
@@ -36,10 +38,20 @@ public final class LoadChecks {
     public static Finding find(Check check, LoadSpec load, List<HistoryEvent> history) {
         List<HistoryEvent> events = of(load, history);
         Finding found = check.isDefault()
-                ? Primaries.checkEach(events, part -> judge(check, load, part))
+                ? judgeByDefault(check, load, events)
                 : judge(check, load, events);
         // A checker of one's own decides itself what a failed read means.
         return check.ownClass().isPresent() ? found : HistoryChecks.toTheEnd(events, found);
+    }
+
+    /** Allows for failovers, and for rows that a step has added to the table of a kv load. */
+    private static Finding judgeByDefault(Check check, LoadSpec load, List<HistoryEvent> events) {
+        List<HistoryEvent> own = load.workload() instanceof WorkloadSpec.Kv
+                ? HistoryChecks.withoutOtherRows(events)
+                : events;
+        return check.kind() == Check.Kind.SPAN_COUNTS && !own.equals(events)
+                ? Finding.unknown("the table has rows that the load did not write")
+                : Primaries.checkEach(own, part -> judge(check, load, part));
     }
 
     private static Finding judge(Check check, LoadSpec load, List<HistoryEvent> events) {
@@ -138,8 +150,35 @@ public final class LoadChecks {
                 : found;
     }
 
+    /**
+     * Completes what a stored history shows with the result of its run. Only the run sees the
+     * writes that a failover lost and clients overwrote later.
+     *
+     * @param inTheRun the stored outcome of the check, with its {@code not} applied
+     */
+    public static Finding withFailovers(
+            Scenario scenario, Check check, Finding found, Outcome inTheRun) {
+        if (scenario.streams().isEmpty()
+                || check.kind() != Check.Kind.NO_LOST_WRITES
+                || check.isDefault()
+                || found.outcome() == Outcome.BROKEN) {
+            return found;
+        }
+        if (inTheRun == Outcome.UNKNOWN || check.demand() == Check.Demand.EITHER) {
+            return found.outcome() == Outcome.UNKNOWN
+                    ? found
+                    : Finding.unknown("the history does not show whether a failover lost writes");
+        }
+        return (inTheRun == Outcome.BROKEN) == check.hasToHold()
+                ? new Finding(
+                        Outcome.BROKEN,
+                        "a failover lost acknowledged writes, as the run's results.json records",
+                        OptionalLong.empty())
+                : found;
+    }
+
     /** Whether a failover has moved a load's clients to another cluster. */
-    public static boolean hasFailedOver(LoadSpec load, List<HistoryEvent> history) {
+    static boolean hasFailedOver(LoadSpec load, List<HistoryEvent> history) {
         return Primaries.areSeveral(of(load, history));
     }
 

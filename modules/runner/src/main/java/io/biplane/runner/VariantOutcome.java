@@ -51,11 +51,13 @@ import io.biplane.testbed.verdict.Phases;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -127,7 +129,8 @@ final class VariantOutcome {
             MessageLog messages,
             List<Scrape> scrapes,
             Optional<Explainer> explainer,
-            Rehearsal.Results streams) {
+            Rehearsal.Results streams,
+            StartRefusals refusals) {
         StreamMeasures streamMeasures() {
             return new StreamMeasures(streams.courses());
         }
@@ -135,13 +138,17 @@ final class VariantOutcome {
 
     VariantResult result(Seen seen, boolean interrupted) {
         List<CheckResult> checks = new ArrayList<>();
-        List<String> remarks = new ArrayList<>();
+        Set<String> remarks = new LinkedHashSet<>();
         for (Check check : scenario.expectations().always()) {
             CheckResult found = check(seen, check, interrupted);
             if (!check.isDefault() || found.outcome() != Outcome.UNKNOWN) {
                 checks.add(found);
             } else if (!interrupted) {
                 remarks.add("default check " + found.name() + " is undecided: " + found.detail());
+            }
+            if (check.isDefault() && found.outcome() == Outcome.BROKEN) {
+                remarks.add("load " + check.load().orElseThrow() + " has default checks, because no"
+                        + " check names it; 'default_checks: false' in the load turns them off");
             }
         }
         scenario.expectations()
@@ -182,7 +189,13 @@ final class VariantOutcome {
                 seen,
                 verdict(checks, thresholds, notes, interrupted),
                 new VariantResult.Findings(
-                        checks, thresholds, measures(seen), notes, steps, remarks));
+                        checks,
+                        thresholds,
+                        measures(seen),
+                        notes,
+                        steps,
+                        List.copyOf(remarks),
+                        seen.refusals().notes(checks, steps)));
     }
 
     /**
@@ -420,13 +433,13 @@ final class VariantOutcome {
             case EFFECTIVE_SETTINGS -> effectiveSettings(world);
             case VERSION_ORDER -> versionOrder(world);
             case INDEXES_EQUAL ->
-                WatchedChecks.ofEach(
+                WatchedChecks.ofStored(
                         clusters,
                         cluster -> IndexCheck.of(
                                 cluster, sinceZero(world.simulation().nowNanos())));
             case RESTORES_EQUAL -> world.restores().orElseThrow().finding(this::sinceZero);
             case STANDBY_EQUAL -> seen.streams().standbyEqual();
-            case ZONES_OBEYED -> WatchedChecks.ofEach(clusters, cluster -> zones(cluster, seen));
+            case ZONES_OBEYED -> zones(seen);
             case NO_LOST_WRITES,
                     LINEARIZABLE,
                     SERIALIZABLE,
@@ -447,12 +460,24 @@ final class VariantOutcome {
                                 + String.join(", ", silent) + " did not answer at the end");
     }
 
-    private Finding zones(SimCluster cluster, Seen seen) {
-        Optional<ZoneConformance.Violation> violation =
-                seen.world().zoneViolations().get(cluster.name());
-        if (violation == null) {
-            return Finding.unknown("the run did not reach its horizon");
+    /** A cluster that was down at the horizon is left out. */
+    private Finding zones(Seen seen) {
+        Map<String, Optional<ZoneConformance.Violation>> checked = seen.world().zoneViolations();
+        List<SimCluster> up = seen.world().clusters().all().stream()
+                .filter(cluster -> checked.containsKey(cluster.name()))
+                .toList();
+        if (up.isEmpty()) {
+            return Finding.unknown(
+                    endNanos < scenario.horizonNanos()
+                            ? "the run did not reach its horizon"
+                            : "no running node has the catalog at the horizon");
         }
+        return WatchedChecks.ofEach(
+                up, cluster -> zones(cluster, checked.get(cluster.name()), seen));
+    }
+
+    private Finding zones(
+            SimCluster cluster, Optional<ZoneConformance.Violation> violation, Seen seen) {
         return violation
                 .map(found -> new Finding(
                         Outcome.BROKEN,

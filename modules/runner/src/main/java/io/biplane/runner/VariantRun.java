@@ -87,6 +87,7 @@ final class VariantRun implements AutoCloseable {
     private final RunFacts facts;
     private final Scraper scraper;
     private final Voters voters = new Voters();
+    private final StartRefusals refusals = new StartRefusals();
     private final Losses losses = new Losses();
     private final PathRecorder paths;
     private final Optional<DecisionReading> decisions;
@@ -126,6 +127,7 @@ final class VariantRun implements AutoCloseable {
                     voters.change(at, host, change, world.clusters());
                     if (at >= 0) {
                         observer.change(at, host, change);
+                        refusals.change(host, change);
                         SelfEnded.words(host, change).ifPresent(note -> observer.note(at, note));
                     }
                 });
@@ -275,7 +277,8 @@ final class VariantRun implements AutoCloseable {
                 kept,
                 scraper.scrapes(),
                 explainer,
-                world.streams().results(ended));
+                world.streams().results(ended),
+                refusals);
         return stop.crash()
                 .map(crash -> outcome.stopped(
                         seen, EarlyEnds.check(scenario, crash, world.clusters(), targets::nameOf)))

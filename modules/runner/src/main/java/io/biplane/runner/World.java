@@ -188,13 +188,14 @@ final class World {
     void checkZones() {
         if (scenario.expectations().always().stream()
                 .anyMatch(check -> check.kind() == Check.Kind.ZONES_OBEYED)) {
-            clusters.all()
+            clusters.all().stream()
+                    .filter(cluster -> cluster.storedTables().hasCatalog())
                     .forEach(cluster -> zoneViolations.put(
                             cluster.name(), ZoneConformance.firstViolation(cluster)));
         }
     }
 
-    /** What {@link #checkZones} found, by cluster; without entries if it has not run. */
+    /** What {@link #checkZones} found, by cluster; without those that it could not read. */
     Map<String, Optional<ZoneConformance.Violation>> zoneViolations() {
         return zoneViolations;
     }

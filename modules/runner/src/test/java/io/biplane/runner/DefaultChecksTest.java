@@ -65,12 +65,28 @@ class DefaultChecksTest {
         VariantResult result = run(ROBBED.formatted(""));
         assertThat(result.verdict()).isEqualTo(RunVerdict.FAILED);
         assertThat(ofLoads(result, Outcome.BROKEN)).contains("bank_total(bank)");
+        assertThat(result.findings().remarks())
+                .anyMatch(note -> note.contains("default_checks: false"));
     }
 
     @Test
     void when_aLoadTurnsThemOff_then_itsHistoryIsNotChecked() throws Exception {
         assertThat(run(ROBBED.formatted(", default_checks: false")).verdict())
                 .isEqualTo(RunVerdict.PASSED);
+    }
+
+    @Test
+    void when_aStepAddsRowsOfItsOwn_then_noneFails() throws Exception {
+        VariantResult result = run("""
+                scenario: other rows
+                clusters: { e: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 20/s, read_percent: 30, span_percent: 30 } }
+                timeline: [{ at: 500ms, sql: { virtual_cluster: main, statement: "INSERT INTO kv VALUES (1, 'x')" } }]
+                horizon: 2s
+                """);
+        assertThat(result.verdict()).isEqualTo(RunVerdict.PASSED);
+        assertThat(ofLoads(result, Outcome.HELD))
+                .containsExactly("no_lost_writes(kv)", "linearizable(kv)");
     }
 
     @Test

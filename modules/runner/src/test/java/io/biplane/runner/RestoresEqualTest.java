@@ -37,7 +37,7 @@ class RestoresEqualTest {
 
     @Test
     void when_aBackupHasNoTables_then_aLaterTableIsNotTakenAsRestored() throws Exception {
-        assertHeld("""
+        assertOutcome(Outcome.UNKNOWN, """
                 scenario: blank
                 clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 }, copy: { ranges: 1 } } } }
                 timeline:
@@ -56,6 +56,7 @@ class RestoresEqualTest {
                 clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 }, copy: { ranges: 1 } } } }
                 timeline:
                   - { at: 1s, sql: { virtual_cluster: main, statement: "CREATE TABLE t (k INT PRIMARY KEY)" } }
+                  - { at: 1500ms, sql: { virtual_cluster: main, statement: "INSERT INTO t VALUES (1)" } }
                   - { at: 2s, backup: { into: "userfile:///c", virtual_cluster: main } }
                   - { at: 3s, backup: { into: "userfile:///c", virtual_cluster: copy } }
                   - { at: 4s, sql: { virtual_cluster: main, statement: DROP TABLE t } }
@@ -66,11 +67,15 @@ class RestoresEqualTest {
     }
 
     private static void assertHeld(String scenario) throws Exception {
+        assertOutcome(Outcome.HELD, scenario);
+    }
+
+    private static void assertOutcome(Outcome outcome, String scenario) throws Exception {
         ScenarioFile file = ScenarioFile.parse("test.yaml", scenario, Overrides.NONE);
         assertThat(ScenarioRuns.driven(file, 1, Driver.TO_HORIZON).findings().checks())
                 .filteredOn(check -> check.name().equals("restores_equal"))
                 .singleElement()
-                .satisfies(check ->
-                        assertThat(check.outcome()).as(check.detail()).isEqualTo(Outcome.HELD));
+                .satisfies(
+                        check -> assertThat(check.outcome()).as(check.detail()).isEqualTo(outcome));
     }
 }

@@ -103,7 +103,12 @@ public final class RunCheck {
                 var finding = isInterrupted
                         ? LoadChecks.INTERRUPTED
                         : LoadChecks.demanded(
-                                check, LoadChecks.ofStored(check, load.get(), history, isStopped));
+                                check,
+                                LoadChecks.withFailovers(
+                                        scenario,
+                                        check,
+                                        LoadChecks.ofStored(check, load.get(), history, isStopped),
+                                        outcome(inTheRun.get(check.label()))));
                 if (!check.isDefault() || finding.outcome() != Outcome.UNKNOWN) {
                     all.add(new Finding(
                             check.label(),
@@ -116,6 +121,13 @@ public final class RunCheck {
         List<String> beside = new ArrayList<>(brokenInTheRun(past, label));
         beside.removeAll(all.stream().map(Finding::check).toList());
         return new Findings(label, all, beside);
+    }
+
+    private static Outcome outcome(String stored) {
+        return Stream.of(Outcome.values())
+                .filter(outcome -> outcome.name().equalsIgnoreCase(stored))
+                .findFirst()
+                .orElse(Outcome.UNKNOWN);
     }
 
     /** The stored outcome of each check of a variant, by its name. */

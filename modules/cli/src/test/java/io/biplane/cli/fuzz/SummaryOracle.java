@@ -228,7 +228,28 @@ final class SummaryOracle {
         LongerTimes longer = new LongerTimes(readings, told);
         boolean isOpen = holds != isLower(told.threshold().bound())
                 && (told.outcome() == Outcome.UNKNOWN ? longer.mayBe() : longer.areSure());
-        expect(what, isOpen ? Outcome.UNKNOWN : plain, told.outcome());
+        expect(
+                what,
+                isOpen || holds && mayStillFail(told) ? Outcome.UNKNOWN : plain,
+                told.outcome());
+    }
+
+    /**
+     * A bound during an operator's step that never finished, unless it is a minimum that was
+     * reached.
+     */
+    private boolean mayStillFail(ThresholdResult told) {
+        Metric.Unit unit = told.threshold().metric().unit();
+        boolean isReached = isLower(told.threshold().bound())
+                && (unit == Metric.Unit.COUNT || unit == Metric.Unit.DURATION);
+        return told.threshold().scope().window() instanceof Scope.During
+                && !isReached
+                && result.course().faults().stream()
+                        .anyMatch(step -> step.step().equals(told.step())
+                                && !step.action().isFault()
+                                && !step.action().heals()
+                                && Parts.takesTime(step)
+                                && step.untilNanos().isEmpty());
     }
 
     private static boolean isLower(Bound bound) {

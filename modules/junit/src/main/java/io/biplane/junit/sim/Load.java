@@ -40,8 +40,8 @@ public interface Load {
     Duration slowest();
 
     /**
-     * The longest time in which operations waited or failed, and none ended well. {@link #ENDLESS}
-     * once the load has ended amid an outage, and its clients have given up.
+     * The longest time in which operations waited or failed, and none ended well on the same range.
+     * {@link #ENDLESS} once the load has ended amid an outage, and its clients have given up.
      */
     Duration unavailable();
 

@@ -197,6 +197,8 @@ public final class ShortSummary {
     private Screen.Block notes() {
         List<String> notes = new ArrayList<>();
         for (VariantResult variant : result.variants()) {
+            // First, because a refusal is often why a step went wrong.
+            variant.findings().refusals().forEach(note -> notes.add(prefix(variant) + note));
             // A step that never fired has a note of its own.
             List<StepOutcome> withoutNote = variant.findings().steps().stream()
                     .filter(step -> variant.findings().notes().stream()
@@ -205,7 +207,8 @@ public final class ShortSummary {
             Summary.missedSteps(withoutNote)
                     .forEach((text, position) ->
                             notes.add(prefix(variant) + "step " + text + "  " + position));
-            variant.findings().allNotes().forEach(note -> notes.add(prefix(variant) + note));
+            variant.findings().notes().forEach(note -> notes.add(prefix(variant) + note));
+            variant.findings().remarks().forEach(note -> notes.add(prefix(variant) + note));
         }
         notes.addAll(Summary.identicalVariants(result));
         return new Screen.Block(

@@ -19,7 +19,11 @@ public final class StreamWords {
     public static List<String> of(StreamCourse stream) {
         List<String> paragraphs = new ArrayList<>();
         for (StreamCourse.Leg leg : stream.legs()) {
-            paragraphs.add(stream.name() + ": " + lag(leg));
+            paragraphs.add(stream.name() + ": " + lag(leg)
+                    + leg.end()
+                            .map(end -> " The stream ended at " + Durations.seconds(end.atNanos())
+                                    + ": " + end.reason() + ".")
+                            .orElse(""));
             leg.failover()
                     .ifPresent(failover ->
                             paragraphs.add(stream.name() + ": " + failover(leg, failover)));
@@ -82,6 +86,6 @@ public final class StreamWords {
 
     private static String writes(long count) {
         return (count == 0 ? "no" : String.valueOf(count)) + " acknowledged write"
-                + (count == 1 ? "" : "s");
+                + (count == 1 ? "" : "s") + " of the loads";
     }
 }

@@ -16,6 +16,7 @@ import io.biplane.testbed.result.StreamCourse;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The report page as it grows, from the verdict to the small print. */
 final class ReportPage {
@@ -136,7 +137,10 @@ final class ReportPage {
             variant.findings()
                     .notes()
                     .forEach(note -> html.element("p", " class=\"bad\"", note + where));
-            variant.findings().remarks().forEach(note -> html.element("p", "", note + where));
+            Stream.concat(
+                            variant.findings().refusals().stream(),
+                            variant.findings().remarks().stream())
+                    .forEach(note -> html.element("p", "", note + where));
         }
     }
 

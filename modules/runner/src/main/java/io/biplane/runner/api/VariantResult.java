@@ -245,7 +245,8 @@ public record VariantResult(
      * @param measures every metric that a threshold could ask for by a word, over the whole run
      * @param notes sentences the run wants said: a step that never fired, how a refusal read
      * @param steps what each step of the timeline came to, in file order
-     * @param remarks notes that leave the verdict alone: default checks that could not decide
+     * @param remarks notes that leave the verdict alone: those on default checks
+     * @param refusals why nodes and SQL servers refused to start; they leave the verdict alone too
      */
     public record Findings(
             List<CheckResult> checks,
@@ -253,7 +254,8 @@ public record VariantResult(
             List<Measure> measures,
             List<String> notes,
             List<StepOutcome> steps,
-            List<String> remarks) {
+            List<String> remarks,
+            List<String> refusals) {
         /** Of a run of which nothing was expected. */
         public static final Findings NONE =
                 new Findings(List.of(), List.of(), List.of(), List.of(), List.of());
@@ -265,21 +267,22 @@ public record VariantResult(
             notes = List.copyOf(notes);
             steps = List.copyOf(steps);
             remarks = List.copyOf(remarks);
+            refusals = List.copyOf(refusals);
         }
 
-        /** Without remarks. */
+        /** Without remarks and refusals. */
         public Findings(
                 List<CheckResult> checks,
                 List<ThresholdResult> thresholds,
                 List<Measure> measures,
                 List<String> notes,
                 List<StepOutcome> steps) {
-            this(checks, thresholds, measures, notes, steps, List.of());
+            this(checks, thresholds, measures, notes, steps, List.of(), List.of());
         }
 
-        /** The notes, then the remarks. */
+        /** The refusals, notes and remarks. */
         public List<String> allNotes() {
-            return Stream.concat(notes.stream(), remarks.stream()).toList();
+            return Stream.of(refusals, notes, remarks).flatMap(List::stream).toList();
         }
 
         /** Those of {@code faults} whose steps did not leave the cluster as it was. */

@@ -58,9 +58,21 @@ public record StreamMeasures(List<StreamCourse> courses) {
 
     /** Why a value is only a lower limit. */
     Optional<String> doubt(Metric.OfStream metric, Samples.Window window) {
-        return Optional.of("the new primary had not answered by the end of the load")
-                .filter(any -> metric.metric() == StreamMetric.RTO
-                        && !outages(metric, window).allMatch(StreamCourse.Outage::isOver));
+        List<Failover> all = failovers(metric, window).toList();
+        Optional<String> unfinished = Optional.of("a failover did not finish")
+                .filter(_ -> all.stream().anyMatch(one -> one.completion().isEmpty()));
+        return switch (metric.metric()) {
+            case LAG -> Optional.empty();
+            case RTO ->
+                outages(metric, window).allMatch(StreamCourse.Outage::isOver)
+                        ? unfinished
+                        : Optional.of("the new primary had not answered by the end of the load");
+            case RPO, LOST_WRITES ->
+                unfinished.or(() -> Optional.of(
+                                "no write of a load was acknowledged, and those of steps do not count")
+                        .filter(_ -> all.stream()
+                                .allMatch(one -> one.completion().orElseThrow().writes() == 0)));
+        };
     }
 
     static String whyUnmeasured(Metric.OfStream metric) {

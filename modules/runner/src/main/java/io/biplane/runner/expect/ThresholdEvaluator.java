@@ -164,6 +164,9 @@ public final class ThresholdEvaluator {
         Optional<String> doubt = (outcome == Outcome.HELD) != isLower(threshold)
                 ? doubt(threshold, named, value, compared)
                 : Optional.empty();
+        if (doubt.isEmpty() && outcome == Outcome.HELD && mayStillFail(threshold, named)) {
+            doubt = Optional.of("its step did not finish");
+        }
         return new ThresholdResult(
                 threshold,
                 named.step(),
@@ -176,6 +179,21 @@ public final class ThresholdEvaluator {
                         ? OptionalLong.empty()
                         : whereWorst(threshold, named.window()),
                 base);
+    }
+
+    /**
+     * Whether a bound is on the course of an operator's step that the run's end cut off. A fault
+     * may be meant to stay, and a count or a time that has reached its lower bound keeps it.
+     */
+    private boolean mayStillFail(Threshold threshold, Windows.Named named) {
+        Metric.Unit unit = threshold.metric().unit();
+        return threshold.scope().window() instanceof Scope.During
+                && !(isLower(threshold)
+                        && (unit == Metric.Unit.COUNT || unit == Metric.Unit.DURATION))
+                && windows.faultsOf(named.step()).stream()
+                        .anyMatch(step -> !step.action().isFault()
+                                && !step.action().heals()
+                                && windows.isUnended(step));
     }
 
     private boolean lacksCalm(Threshold threshold) {

@@ -42,6 +42,28 @@ public final class WatchedChecks {
     }
 
     /**
+     * What a check of stored data finds in the clusters that still have any. It is undecided if
+     * none of them has anything to check.
+     *
+     * @param find empty for a cluster without a row to check
+     */
+    public static Finding ofStored(
+            List<SimCluster> clusters, Function<SimCluster, Optional<Finding>> find) {
+        List<Finding> findings = new ArrayList<>();
+        Finding all = ofEach(clusters, cluster -> {
+            if (!cluster.storedTables().hasCatalog()) {
+                return Finding.unknown("no running node has the catalog");
+            }
+            Optional<Finding> found = find.apply(cluster);
+            found.ifPresent(findings::add);
+            return found.orElse(Finding.unknown("there is no row to check"));
+        });
+        return findings.isEmpty()
+                ? all
+                : Finding.worst(findings).orElse(findings.getFirst()).reworded(all.detail());
+    }
+
+    /**
      * Beyond the max offset two nodes may serve at a time; that is told, and does not end the run.
      * Where nodes end themselves over their clocks, nothing is promised of what they do until then:
      * such times are left out. Where they do not, the promise is broken for good.

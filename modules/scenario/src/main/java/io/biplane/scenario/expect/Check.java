@@ -125,7 +125,7 @@ public record Check(
                 "at the horizon, before faults are healed, each range has the number of replicas, the placement and the leaseholder that its zone asks for, as far as the live nodes allow"),
         INDEXES_EQUAL(
                 false,
-                "at the end, each secondary index has exactly the entries of its table's rows, and no NOT NULL column holds NULL. Rows and entries are read from the stores"),
+                "at the end, each secondary index has exactly the entries of its table's rows, and no NOT NULL column holds NULL. Rows and entries are read from the stores, those of a standby as of its replicated time"),
         RESTORES_EQUAL(
                 false,
                 "when a restore step makes its tables visible, they and their indexes equal those of the source at the time of the latest backup step. The expected rows come from the source's stores, not from the backup"),

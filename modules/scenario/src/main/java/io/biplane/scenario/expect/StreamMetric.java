@@ -11,7 +11,7 @@ import java.util.Locale;
 public enum StreamMetric {
     LAG(
             Metric.Unit.DURATION,
-            "largest replication lag, from the end of the initial scan until a failover stops the stream"),
+            "largest replication lag, from the end of the initial scan until a failover stops the stream. It keeps growing after the stream is canceled or fails"),
     RPO(
             Metric.Unit.DURATION,
             "time that the lost writes span, from when the first was sent until the last was acknowledged; the largest of all failovers"),
@@ -20,7 +20,7 @@ public enum StreamMetric {
             "time from the clients' last answer by the old primary to their first by the new one; the largest of all loads and failovers"),
     LOST_WRITES(
             Metric.Unit.COUNT,
-            "acknowledged writes that the standby lacks after a failover; the sum of all failovers");
+            "acknowledged writes of the loads that the standby lacks after a failover; the sum of all failovers. Writes of steps do not count");
 
     private final Metric.Unit unit;
     private final String summary;

@@ -36,6 +36,9 @@ public final class RestoreCheck {
 
     private final List<Operation> restores = new ArrayList<>();
 
+    /** Rows and index entries that the last {@link #finding} found equal. */
+    private long comparedCount;
+
     /** A backup or restore. */
     public final class Operation {
         private final String name;
@@ -122,6 +125,7 @@ public final class RestoreCheck {
      * @param sinceZero the run's time of an instant of the simulation
      */
     public Finding finding(LongFunction<OptionalLong> sinceZero) {
+        comparedCount = 0;
         List<Finding> findings = restores.stream()
                 .filter(restore -> restore.hasSucceeded)
                 .map(restore -> compare(restore, sinceZero))
@@ -129,12 +133,11 @@ public final class RestoreCheck {
         if (findings.isEmpty()) {
             return Finding.unknown("no restore step has succeeded");
         }
+        String details = findings.stream().map(Finding::detail).collect(Collectors.joining("; "));
         return Finding.worst(findings)
-                .filter(worst -> worst.outcome() != Outcome.HELD)
-                .orElseGet(() -> findings.get(0)
-                        .reworded(findings.stream()
-                                .map(Finding::detail)
-                                .collect(Collectors.joining("; "))));
+                .orElseGet(() -> comparedCount == 0
+                        ? Finding.unknown("no row was compared: " + details)
+                        : Finding.held(details));
     }
 
     private Finding compare(Operation restore, LongFunction<OptionalLong> sinceZero) {
@@ -161,6 +164,7 @@ public final class RestoreCheck {
                 long count = source.values().stream()
                         .mapToLong(StoredHistory.Content::entryCount)
                         .sum();
+                comparedCount += count;
                 return new Finding(
                         Outcome.HELD,
                         restore.name + " equals " + backup.name + " (rows and index entries: "

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +103,35 @@ public final class StoredTables {
                         .values(range, overlap(span, range.span()))
                         .ifPresent(values::putAll));
         return values;
+    }
+
+    /** The values of a span as of a time. */
+    public SortedMap<Key, byte[]> valuesAt(Span span, Timestamp time) {
+        TreeMap<Key, Version> newest = new TreeMap<>();
+        versions(span)
+                .filter(version -> !version.at().isAfter(time))
+                .forEach(version -> newest.merge(
+                        version.key(),
+                        version,
+                        BinaryOperator.maxBy(Comparator.comparing(Version::at))));
+        newest.values().removeIf(Version::tombstone);
+        TreeMap<Key, byte[]> values = new TreeMap<>();
+        newest.forEach((key, version) -> values.put(key, version.value()));
+        return values;
+    }
+
+    /** Whether each range of a span has a running replica. Any other reads as empty. */
+    public boolean isReadable(Span span) {
+        return cluster.ranges(span).stream()
+                .allMatch(range -> cluster.invariants()
+                        .contents()
+                        .versions(range, overlap(span, range.span()))
+                        .isPresent());
+    }
+
+    /** Whether the list of virtual clusters is {@linkplain #isReadable readable}. */
+    public boolean hasCatalog() {
+        return isReadable(SystemTables.tenants());
     }
 
     private static Span overlap(Span one, Span other) {

@@ -6,11 +6,14 @@ import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.Phase;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.JobStatus;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -36,6 +39,9 @@ public final class Leg {
     /** When it became ready, or else its job ended. */
     private long endedAtNanos = CommittedVersions.NEVER;
 
+    /** Why its job was canceled or failed. */
+    private Optional<String> failure = Optional.empty();
+
     /** When the next job into the same virtual cluster began. */
     private long replacedAtNanos = CommittedVersions.NEVER;
 
@@ -58,6 +64,11 @@ public final class Leg {
         }
         if (record.status().isFinished()) {
             endedAtNanos = nowNanos;
+            if (record.status() != JobStatus.SUCCEEDED) {
+                failure = Optional.of(record.error()
+                        .map(SqlError::message)
+                        .orElse("job " + record.status().word()));
+            }
             return;
         }
         IngestionState state = IngestionState.of(record);
@@ -143,6 +154,10 @@ public final class Leg {
 
     long endedAtNanos() {
         return endedAtNanos;
+    }
+
+    Optional<String> failure() {
+        return failure;
     }
 
     OptionalLong completedAtNanos() {

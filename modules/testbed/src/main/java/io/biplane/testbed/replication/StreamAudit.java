@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 /** Checks and measures one stream at the end of a run. */
 public final class StreamAudit {
     private final String stream;
+    private final StreamWatch watch;
     private final List<Leg> legs;
     private final List<LegComparison> comparisons = new ArrayList<>();
     private final List<String> loads;
@@ -35,6 +36,7 @@ public final class StreamAudit {
     public StreamAudit(
             String stream, StreamWatch watch, ClientLedger ledger, List<String> loads, Zero zero) {
         this.stream = stream;
+        this.watch = watch;
         this.legs = watch.legs(stream);
         this.loads = List.copyOf(loads);
         this.operations = ledger.of(loads);
@@ -89,6 +91,13 @@ public final class StreamAudit {
                     + (leg.isComplete() ? "failover" : "replicated") + " time "
                     + text(comparison.time()) + " (" + comparison.rowCount() + " keys)");
         }
+        // The comparison is of what was committed, which the standby may have lost since.
+        if (!compared.isEmpty()
+                && !legs.getLast().isComplete()
+                && !watch.hasData(legs.getLast().to())) {
+            return Finding.unknown(
+                    "no running node has the data of " + legs.getLast().to() + " at the end");
+        }
         return compared.isEmpty()
                 ? Finding.unknown("stream " + stream
                         + (legs.isEmpty()
@@ -123,11 +132,14 @@ public final class StreamAudit {
         }
         long stoppedAtNanos = sinceZero(
                 leg.enteredAtNanos(ReplicationStatus.FAILING_OVER).orElse(CommittedVersions.NEVER));
+        long laggingUntilNanos = leg.failure().isPresent()
+                ? Math.min(runEndNanos, sinceZero(leg.replacedAtNanos()))
+                : Math.min(endNanos, stoppedAtNanos);
         return new StreamCourse.Leg(
                 leg.from(),
                 leg.to(),
                 leg.plan().isFailback(),
-                lag(leg, Math.min(endNanos, stoppedAtNanos)),
+                lag(leg, laggingUntilNanos),
                 statuses,
                 leg
                         .enteredAtNanos(
@@ -136,7 +148,10 @@ public final class StreamAudit {
                         .map(this::sinceZero)
                         .filter(atNanos -> atNanos <= endNanos && !isTrial(leg))
                         .mapToObj(atNanos -> failover(leg, comparison, atNanos, runEndNanos))
-                        .findFirst());
+                        .findFirst(),
+                leg.failure()
+                        .filter(_ -> sinceZero(leg.endedAtNanos()) <= runEndNanos)
+                        .map(reason -> new StreamCourse.End(endNanos, reason)));
     }
 
     /**

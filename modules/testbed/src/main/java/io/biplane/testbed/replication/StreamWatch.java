@@ -4,6 +4,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Span;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.sqlserver.record.DataState;
@@ -16,6 +17,7 @@ import io.biplane.storage.engine.WriteBatch;
 import io.biplane.storage.engine.WriteOperation;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.StoredTables;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,6 +73,14 @@ public final class StreamWatch {
     /** The newest job of a stream. */
     public Optional<Leg> leg(String stream) {
         return legs(stream).stream().reduce((older, newer) -> newer);
+    }
+
+    /** Whether a virtual cluster exists, and running nodes have all ranges of its tables. */
+    boolean hasData(String virtualCluster) {
+        StoredTables stores = clusters.of(virtualCluster).storedTables();
+        return stores.tenantOf(clusters.within(virtualCluster))
+                .filter(tenant -> stores.isReadable(TenantKeys.tables(tenant)))
+                .isPresent();
     }
 
     /** What a cluster has committed. */

@@ -31,6 +31,7 @@ public record StreamCourse(String name, List<Leg> legs) {
      * @param from its source, such as {@code east.main}
      * @param lag the corners of the lag's sawtooth; none until the initial scan ends, and none
      *     after the stream has stopped for a failover
+     * @param end empty unless the job was canceled or failed; the lag goes on growing then
      */
     public record Leg(
             String from,
@@ -38,7 +39,8 @@ public record StreamCourse(String name, List<Leg> legs) {
             boolean isFailback,
             List<Lag> lag,
             List<Status> statuses,
-            Optional<Failover> failover) {
+            Optional<Failover> failover,
+            Optional<End> end) {
         public Leg {
             lag = List.copyOf(lag);
             statuses = List.copyOf(statuses);
@@ -54,6 +56,9 @@ public record StreamCourse(String name, List<Leg> legs) {
                     .max();
         }
     }
+
+    /** The end of a job that was canceled or failed. */
+    public record End(long atNanos, String reason) {}
 
     /** How far the replicated time was behind at an instant. */
     public record Lag(long atNanos, long nanos) {}

@@ -176,6 +176,31 @@ public final class HistoryChecks {
                 : found;
     }
 
+    /** A kv load's history whose final reads lack the rows of keys that the load never used. */
+    public static List<HistoryEvent> withoutOtherRows(List<HistoryEvent> events) {
+        TreeSet<Long> keys = new TreeSet<>();
+        for (HistoryEvent event : events) {
+            if (event.type() == HistoryEvent.Type.INVOKE
+                    && (event.f().equals("read") || event.f().equals("write"))) {
+                keys.add((Long) ((List<?>) event.value()).getFirst());
+            }
+        }
+        return events.stream()
+                .map(event ->
+                        event.type() == HistoryEvent.Type.OK && event.f().equals(FinalRead.NAME)
+                                ? event.ended(
+                                        event.type(),
+                                        event.atNanos(),
+                                        ((List<?>) event.value())
+                                                .stream()
+                                                        .filter(row -> keys.contains(
+                                                                (Long) ((List<?>) row).getFirst()))
+                                                        .toList(),
+                                        event.error())
+                                : event)
+                .toList();
+    }
+
     /** Whether a load's history goes on to a read of the final state. */
     public static boolean hasEnd(List<HistoryEvent> events) {
         return !FinalRead.of(events).isEmpty();
