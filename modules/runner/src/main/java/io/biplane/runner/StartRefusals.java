@@ -26,7 +26,7 @@ final class StartRefusals {
         switch (change) {
             case SqlServerChange.ServerRefused(String virtualCluster, String reason) ->
                 add(host, "the SQL server of " + virtualCluster, reason);
-            case NodeChange.BinaryRefused(_, String reason) -> add(host, "the node", reason);
+            case NodeChange.BinaryRefused refused -> add(host, "the node", refused.reason());
             case NodeChange.DiskRefused(String reason) -> add(host, "the node", reason);
             default -> {}
         }
@@ -43,9 +43,11 @@ final class StartRefusals {
                         steps.stream().map(StepOutcome::detail))
                 .toList();
         return hosts.entrySet().stream()
-                .filter(one -> given.stream().noneMatch(text -> text.contains(one.getKey().reason())))
+                .filter(one -> given.stream()
+                        .noneMatch(text -> text.contains(one.getKey().reason())))
                 .map(one -> one.getKey().server() + " refused to start on "
-                        + String.join(", ", one.getValue()) + ": " + one.getKey().reason())
+                        + String.join(", ", one.getValue()) + ": "
+                        + one.getKey().reason())
                 .toList();
     }
 }
