@@ -46,10 +46,14 @@ public final class LoadChecks {
 
     /** Allows for failovers, and for rows that a step has added to the table of a kv load. */
     private static Finding judgeByDefault(Check check, LoadSpec load, List<HistoryEvent> events) {
-        List<HistoryEvent> own = load.workload() instanceof WorkloadSpec.Kv
-                ? HistoryChecks.withoutOtherRows(events)
-                : events;
-        return check.kind() == Check.Kind.SPAN_COUNTS && !own.equals(events)
+        if (!(load.workload() instanceof WorkloadSpec.Kv kv)) {
+            return Primaries.checkEach(events, part -> judge(check, load, part));
+        }
+        List<HistoryEvent> own = HistoryChecks.withoutOtherRows(events);
+        long rowCount = HistoryChecks.finalRowCount(events);
+        // The final reads stop after as many rows as the load has keys.
+        boolean isHidden = check.kind() == Check.Kind.SPAN_COUNTS || rowCount >= kv.keys();
+        return isHidden && rowCount > HistoryChecks.finalRowCount(own)
                 ? Finding.unknown("the table has rows that the load did not write")
                 : Primaries.checkEach(own, part -> judge(check, load, part));
     }

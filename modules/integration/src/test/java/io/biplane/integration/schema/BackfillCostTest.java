@@ -84,7 +84,9 @@ class BackfillCostTest {
                     .flatMap(client -> client.replies)
                     .hasSize(sent + 1)
                     .allSatisfy(reply -> assertThat(reply.result().error()).isEmpty());
-            assertThat(IndexCheck.of(test.cluster, OptionalLong.empty()).outcome())
+            assertThat(IndexCheck.of(test.cluster, OptionalLong.empty())
+                            .orElseThrow()
+                            .outcome())
                     .isEqualTo(Outcome.HELD);
             return seconds;
         }

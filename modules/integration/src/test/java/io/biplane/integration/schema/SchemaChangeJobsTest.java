@@ -38,7 +38,9 @@ class SchemaChangeJobsTest {
     void checkIndexes() {
         try (test) {
             test.runFor(0.5);
-            assertThat(IndexCheck.of(test.cluster, OptionalLong.empty()).outcome())
+            assertThat(IndexCheck.of(test.cluster, OptionalLong.empty())
+                            .orElseThrow()
+                            .outcome())
                     .isEqualTo(Outcome.HELD);
         }
     }

@@ -201,6 +201,14 @@ public final class HistoryChecks {
                 .toList();
     }
 
+    /** The number of rows that the final reads returned. */
+    public static long finalRowCount(List<HistoryEvent> events) {
+        return FinalRead.of(events).stream()
+                .flatMap(read -> read.rows().stream())
+                .mapToLong(List::size)
+                .sum();
+    }
+
     /** Whether a load's history goes on to a read of the final state. */
     public static boolean hasEnd(List<HistoryEvent> events) {
         return !FinalRead.of(events).isEmpty();
