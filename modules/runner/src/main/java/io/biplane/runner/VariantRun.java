@@ -73,6 +73,12 @@ final class VariantRun implements AutoCloseable {
      */
     private static final long LEASES_NANOS = 20_000_000L;
 
+    /**
+     * After so long without a fault or a change of a lease, leases are looked at only with the
+     * progress. Our choice: ten times the life of a lease.
+     */
+    private static final long LEASES_SETTLED_NANOS = 60_000_000_000L;
+
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final RunRequest request;
@@ -449,8 +455,10 @@ final class VariantRun implements AutoCloseable {
         @Override
         public void runUntil(long atNanos) {
             long end = reading.map(r -> r.end(atNanos)).orElse(atNanos);
-            long look = hasLanes ? LEASES_NANOS : PROGRESS_NANOS;
             while (at < end && !request.interrupted().getAsBoolean()) {
+                boolean looksClosely =
+                        hasLanes && at - recorder.leasesStirredAtNanos() < LEASES_SETTLED_NANOS;
+                long look = looksClosely ? LEASES_NANOS : PROGRESS_NANOS;
                 long boundary = at / PROGRESS_NANOS * PROGRESS_NANOS + PROGRESS_NANOS;
                 long latest = Math.min(
                         Math.min(boundary, end),
@@ -471,7 +479,7 @@ final class VariantRun implements AutoCloseable {
             if (hasLanes) {
                 recorder.lookAtLeases(at, world.clusters()::serves);
             }
-            if (goesOn) {
+            if (goesOn && at >= Math.min(seconds.nextAtNanos(), rows.nextAtNanos())) {
                 seconds.reached(at, loads.samples());
                 rows.reached(at, loads.samples());
             }

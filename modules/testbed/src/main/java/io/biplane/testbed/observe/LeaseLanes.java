@@ -21,9 +21,13 @@ final class LeaseLanes {
     /** The last lease of each range that was told of, until it was handed on. */
     private final Map<String, Holding> holdings = new TreeMap<>();
 
+    /** When a lease last changed hands or was seen lapsed, or a fault began or ended; at least 0. */
+    private long stirredAtNanos;
+
     private record Holding(RangeId range, String holder, String kind) {}
 
     void acquired(KvServerChange.LeaseAcquired acquired, String host, long atNanos) {
+        stir(atNanos);
         String kind = acquired.leaseKind().name().toLowerCase(Locale.ROOT);
         String range = SimClusters.beside(host, acquired.range());
         if (lanes.isNewest(range, acquired.sequence())) {
@@ -34,6 +38,7 @@ final class LeaseLanes {
 
     /** The lease of a host is over: handed on, or about to be taken by the one who tells it. */
     void over(RangeId range, String host, long atNanos) {
+        stir(atNanos);
         String name = SimClusters.beside(host, range);
         lanes.end(name, host, atNanos);
         Holding holding = holdings.get(name);
@@ -48,6 +53,15 @@ final class LeaseLanes {
         holdings.values().removeIf(holding -> holding.holder().equals(host));
     }
 
+    /** Something has happened after which leases may lapse. */
+    void stir(long atNanos) {
+        stirredAtNanos = Math.max(stirredAtNanos, atNanos);
+    }
+
+    long stirredAtNanos() {
+        return stirredAtNanos;
+    }
+
     void look(long atNanos, BiPredicate<RangeId, String> serves) {
         holdings.forEach((range, holding) -> {
             String host = holding.holder();
@@ -55,6 +69,7 @@ final class LeaseLanes {
                 lanes.begin(range, host, holding.kind(), atNanos);
             } else {
                 lanes.end(range, host, atNanos);
+                stir(atNanos);
             }
         });
     }

@@ -250,6 +250,11 @@ public final class RunRecorder implements TraceListener {
         leases.look(atNanos, serves);
     }
 
+    /** When a lease last changed hands or was seen lapsed, or a fault began or ended. */
+    public long leasesStirredAtNanos() {
+        return leases.stirredAtNanos();
+    }
+
     /** Notes which ranges have no quorum; to be called once a second, since zero. */
     public void lookAtQuorums(long atNanos, Set<String> lost) {
         quorums.endAllBut(lost, atNanos);
@@ -303,6 +308,9 @@ public final class RunRecorder implements TraceListener {
     }
 
     private void drawLanes(long at, String host, StateChange change) {
+        if (change instanceof TestbedChange.FaultHappened) {
+            leases.stir(at);
+        }
         if (change instanceof KvServerChange ranges) {
             drawRange(at, host, ranges);
         } else if (change instanceof NodeChange process) {
