@@ -21,9 +21,11 @@ class DeterminismRulesTest {
     /**
      * Outside: the kernel owns time and threads; the command line, the benchmarks and the run
      * folder's name live in wall-clock time; so do real sockets and the file of what they said.
+     * Lookup hides its hash map's order.
      */
     private static final List<String> OUTSIDE_THE_SIMULATION = List.of(
             "io.biplane.kernel",
+            "io.biplane.base.collect.Lookup",
             "io.biplane.search",
             "io.biplane.cli",
             "io.biplane.junit",
@@ -89,7 +91,7 @@ class DeterminismRulesTest {
 
     /**
      * {@code Map.of} and friends change order between runs: use LinkedHashMap, TreeMap, EnumMap or
-     * List.
+     * List; or Lookup, a hash map that cannot be iterated.
      */
     @Test
     void no_collection_without_an_order() {

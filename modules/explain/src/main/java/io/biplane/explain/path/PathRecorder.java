@@ -164,6 +164,9 @@ public final class PathRecorder implements RequestTracer {
      */
     public void ended(
             String client, RawSample operation, long sentAtNanos, OperationListener.Entry entry) {
+        if (!following.isOn()) {
+            return;
+        }
         int line = following.line().orElse(-1);
         boolean isWanted = line == entry.invokedLine() || line == entry.endedLine();
         TreeMap<Long, Followed> ofLoad = (operation.ending() == RawSample.Ending.OK

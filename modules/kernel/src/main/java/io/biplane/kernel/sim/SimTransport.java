@@ -3,6 +3,7 @@ package io.biplane.kernel.sim;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Adapter;
 
+import io.biplane.base.collect.Lookup;
 import io.biplane.kernel.host.ConnectionPolicy;
 import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.host.WireMessage;
@@ -10,13 +11,12 @@ import io.biplane.kernel.host.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** A process's hand on the simulated network. */
 final class SimTransport implements Transport {
     private final SimProcess process;
-    private final TreeMap<String, Consumer<Object>> services = new TreeMap<>();
+    private final Lookup<String, Consumer<Object>> services = new Lookup<>();
     private final List<ActorRef<PeerLost>> listeners = new ArrayList<>();
 
     SimTransport(SimProcess process) {

@@ -92,9 +92,10 @@ public final class Trace {
         LinkedHashSet<Class<?>> all = new LinkedHashSet<>(Arrays.asList(watchedClasses));
         all.addAll(messageClasses);
         watchedClasses = all.toArray(new Class<?>[0]);
+        Class<?>[] wanted = messageClasses.toArray(new Class<?>[0]);
         deliveryListeners.add(event -> {
             TraceEvent.Delivery delivery = (TraceEvent.Delivery) event;
-            if (messageClasses.contains(delivery.message().getClass())) {
+            if (isAmong(delivery.message().getClass(), wanted)) {
                 listener.onEvent(event);
             }
         });
@@ -174,7 +175,7 @@ public final class Trace {
             }
             digest = Hashes.fold(digest + nowNanos, word);
         }
-        if (isObserved() || isWatched(message.getClass())) {
+        if (isObserved() || isAmong(message.getClass(), watchedClasses)) {
             tellDelivery(new TraceEvent.Delivery(
                     nowNanos, actor.hostName(), actor.actorPath(), message));
         }
@@ -184,8 +185,8 @@ public final class Trace {
         return listeners.length > 0;
     }
 
-    private boolean isWatched(Class<?> type) {
-        for (Class<?> watched : watchedClasses) {
+    private static boolean isAmong(Class<?> type, Class<?>[] classes) {
+        for (Class<?> watched : classes) {
             if (watched == type) {
                 return true;
             }

@@ -4,6 +4,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,9 +48,11 @@ public record BatchRequest(
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("a batch needs a request");
         }
-        if (requests.size() > 1 && requests.stream().anyMatch(KvRequest::isAlone)) {
-            throw new IllegalArgumentException(
-                    "a paged request, or one about a range, must be alone in its batch");
+        for (KvRequest request : requests) {
+            if (requests.size() > 1 && request.isAlone()) {
+                throw new IllegalArgumentException(
+                        "a paged request, or one about a range, must be alone in its batch");
+            }
         }
         if (locking.strength() != Locking.Strength.NONE
                 && (meta.isEmpty() || !requests.stream().allMatch(KvRequest::returnsRows))) {
@@ -248,10 +251,13 @@ public record BatchRequest(
 
     /** The keys whose values it writes, in order. */
     public List<Key> writtenKeys() {
-        return requests.stream()
-                .filter(KvRequest::writesRow)
-                .map(request -> request.span().start())
-                .toList();
+        List<Key> keys = new ArrayList<>(requests.size());
+        for (KvRequest request : requests) {
+            if (request.writesRow()) {
+                keys.add(request.span().start());
+            }
+        }
+        return keys;
     }
 
     /** Whether it belongs to a transaction that reads at a fixed time of the past. */

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.base.collect.Lookup;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Span;
 import io.biplane.kernel.actor.ReceiveByClass;
@@ -138,14 +139,14 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     /**
      * The leaseholder that has answered a batch, while its reply passes through the coordinator.
      */
-    private final TreeMap<TxnId, NodeId> answeredBy = new TreeMap<>();
+    private final Lookup<TxnId, NodeId> answeredBy = new Lookup<>();
 
     private final TreeMap<Long, Locate> questions = new TreeMap<>();
     /** By attempt; empty while nobody follows requests. */
-    private final TreeMap<Long, Question> asked = new TreeMap<>();
+    private final Lookup<Long, Question> asked = new Lookup<>();
 
     /** The attempts in {@link #asked} by batch. */
-    private final TreeMap<TxnId, List<Long>> askedFor = new TreeMap<>();
+    private final Lookup<TxnId, List<Long>> askedFor = new Lookup<>();
 
     private long nextSendId = 1;
     /** When the timer goes off that is set; {@code Long.MAX_VALUE} for none. */
@@ -231,8 +232,10 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         TxnId batch = send.batch().txn();
         services.reached(KvStage.ROUTE, batch, "");
         coordinator.onSend(send.batch(), reply -> {
-            askedFor.getOrDefault(batch, List.of()).forEach(asked::remove);
-            askedFor.remove(batch);
+            List<Long> unanswered = askedFor.remove(batch);
+            if (unanswered != null) {
+                unanswered.forEach(asked::remove);
+            }
             services.reached(KvStage.FINISHED, batch, "");
             send.replyTo()
                     .tell(new BatchAnswer(
@@ -280,10 +283,11 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private Behavior<Command> onAnswered(Answered answered) {
         Question question = asked.remove(answered.answer().requestId());
         if (question != null) {
-            askedFor.computeIfPresent(question.batch(), (batch, attempts) -> {
-                attempts.remove(Long.valueOf(answered.answer().requestId()));
-                return attempts.isEmpty() ? null : attempts;
-            });
+            List<Long> attempts = askedFor.get(question.batch());
+            attempts.remove(Long.valueOf(answered.answer().requestId()));
+            if (attempts.isEmpty()) {
+                askedFor.remove(question.batch());
+            }
             services.reached(KvStage.ANSWERED, question.batch(), question.asked());
         }
         core.onAnswer(answered.answer(), services.monotonicNanos());

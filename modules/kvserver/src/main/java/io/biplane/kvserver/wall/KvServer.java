@@ -113,7 +113,7 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command>
     /** The proxy comes back to this actor with batches of its own, which are judged like others. */
     private Behavior<KvServerProtocol.Command> onProxied(KvServerProtocol.Proxied proxied) {
         KvServerProtocol.Forwarded request = proxied.request();
-        if (door.admits(request.sentAt(), request.from().toString())) {
+        if (door.admits(request.sentAt(), request.from())) {
             ActorRef<Proxy.Command> proxy = getContext()
                     .getChild("proxy")
                     .map(ActorRef::<Proxy.Command>unsafeUpcast)
@@ -134,7 +134,7 @@ public final class KvServer extends AbstractBehavior<KvServerProtocol.Command>
 
     private Behavior<KvServerProtocol.Command> onForwarded(KvServerProtocol.Forwarded forwarded) {
         charge(forwarded.batch());
-        if (!door.admits(forwarded.sentAt(), forwarded.from().toString())) {
+        if (!door.admits(forwarded.sentAt(), forwarded.from())) {
             BatchReply untrusted = new BatchReply.ClockUntrusted(door.refusal(forwarded.sentAt()));
             forwarded.replyTo().tell(BatchAnswer.of(forwarded.requestId(), untrusted));
             return this;

@@ -20,7 +20,6 @@ import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a batch may pass the wall. Pure: the directory is passed in.
@@ -86,13 +85,19 @@ public final class TenantAuthorizer {
         if (batch.meta().isEmpty() && !(batch.requests().get(0) instanceof KvRequest.Stage)) {
             return Optional.empty(); // a range accepts a Stage nowhere else
         }
-        Stream<Key> writes = batch.requests().stream()
-                .flatMap(request -> request instanceof KvRequest.Stage stage
-                        ? stage.writes().stream()
-                        : Stream.empty());
-        return Stream.concat(batch.meta().map(TxnMeta::anchor).stream(), writes)
-                .filter(key -> !own.contains(key))
-                .findFirst();
+        if (batch.meta().isPresent() && !own.contains(batch.meta().get().anchor())) {
+            return batch.meta().map(TxnMeta::anchor);
+        }
+        for (KvRequest request : batch.requests()) {
+            if (request instanceof KvRequest.Stage stage) {
+                for (Key key : stage.writes()) {
+                    if (!own.contains(key)) {
+                        return Optional.of(key);
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private static AdminOperation operation(KvRequest.Admin request) {

@@ -41,6 +41,9 @@ public final class LiveSettings {
 
     /** Replaces the settings, and tells those whose setting has another value now. */
     public void set(SettingsSnapshot next) {
+        if (next == current) {
+            return;
+        }
         current = next;
         read.clear();
         listeners.forEach(Runnable::run);

@@ -98,7 +98,10 @@ final class ServerState implements ServerView {
     }
 
     void rows(OwnRows read) {
-        know(knownOf(read, known.overrides()));
+        know(
+                read.settings().equals(known.rows().settings())
+                        ? new Known(read, known.overrides(), known.settings())
+                        : knownOf(read, known.overrides()));
     }
 
     void overrides(TenantServerProtocol.OverridesChanged change) {

@@ -21,7 +21,9 @@ final class LeaseLanes {
     /** The last lease of each range that was told of, until it was handed on. */
     private final Map<String, Holding> holdings = new TreeMap<>();
 
-    /** When a lease last changed hands or was seen lapsed, or a fault began or ended; at least 0. */
+    /**
+     * When a lease last changed hands or was seen lapsed, or a fault began or ended; at least 0.
+     */
     private long stirredAtNanos;
 
     private record Holding(RangeId range, String holder, String kind) {}
