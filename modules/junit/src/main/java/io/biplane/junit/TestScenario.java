@@ -12,6 +12,8 @@ import io.biplane.scenario.timeline.TimelineStep;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -304,7 +306,7 @@ record TestScenario(
                                                 load.checks())
                                         : DEFAULT.formatted(test, "", ""),
                                 overrides(""))
-                        : ScenarioFile.parse(path, text(), overrides(text()));
+                        : ScenarioFile.parseAt(location(), path, text(), overrides(text()));
                 List<Class<?>> own = OwnClass.require(file);
                 clients.ifPresent(named -> requireAll(named, own));
                 Map<String, List<Coverage>> sometimes = new TreeMap<>();
@@ -340,6 +342,16 @@ record TestScenario(
                                 "@Clients names " + unused.getSimpleName()
                                         + ", but another annotation overrides it: name it there too, or remove it");
                     });
+        }
+
+        /** Where the file is, for the SQL files beside it: its path, or that of its resource. */
+        private Path location() {
+            URL resource = test.type().getClassLoader().getResource(path);
+            return Files.isRegularFile(Path.of(path))
+                            || resource == null
+                            || !resource.getProtocol().equals("file")
+                    ? Path.of(path)
+                    : Path.of(URI.create(resource.toString()));
         }
 
         private String text() {

@@ -6,6 +6,7 @@ import io.biplane.kvserver.change.NodeState;
 import io.biplane.kvserver.liveness.Membership;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.runner.VerbExecutor.Firing;
+import io.biplane.runner.admin.ResultTable;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.step.DecommissionCheck;
 import io.biplane.runner.step.HandOvers;
@@ -17,10 +18,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.parse.Unparser;
-import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
-import io.biplane.sql.types.Datums;
-import io.biplane.sql.types.Kind;
 import io.biplane.sqlserver.control.CoordinatorPort;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
@@ -315,7 +313,7 @@ final class AdminVerbs {
                     if (result.error().filter(AdminVerbs::isTransient).isPresent()) {
                         world.simulation().after(TURNED_AWAY_NANOS, again);
                     } else {
-                        judge(result, Optional.empty(), firing);
+                        judge(result, List.of(statement), Optional.empty(), firing);
                         firing.progress().complete();
                     }
                 }));
@@ -411,18 +409,19 @@ final class AdminVerbs {
             Firing firing,
             Consumer<SqlError> lost) {
         VerbExecutor.Progress progress = firing.progress();
-        Optional<?> asked = world.clusters()
-                .of(virtualCluster)
-                .runSql(
-                        world.clusters().addressOf(virtualCluster),
-                        statement,
-                        result -> result.error()
-                                .filter(error -> isLost(error, firing)
-                                        || isTurnedAway(error, virtualCluster, firing))
-                                .ifPresentOrElse(lost, () -> {
-                                    judge(result, rows, firing);
-                                    progress.complete();
-                                }));
+        String address = world.clusters().addressOf(virtualCluster);
+        List<String> statements = StepStatements.split(statement);
+        Optional<SimNode> asked = world.clusters().of(virtualCluster).nodeServing(address);
+        asked.ifPresent(node -> node.runSql(
+                address,
+                statements,
+                result -> result.error()
+                        .filter(error -> isLost(error, firing)
+                                || isTurnedAway(error, virtualCluster, firing))
+                        .ifPresentOrElse(lost, () -> {
+                            judge(result, statements, rows, firing);
+                            progress.complete();
+                        })));
         if (asked.isEmpty()) {
             progress.check(
                     Outcome.BROKEN,
@@ -477,12 +476,22 @@ final class AdminVerbs {
     }
 
     private static void judge(
-            StatementResult result, Optional<List<List<String>>> rows, Firing firing) {
+            StatementResult result,
+            List<String> statements,
+            Optional<List<List<String>>> rows,
+            Firing firing) {
         VerbExecutor.Progress progress = firing.progress();
         String name = firing.demand();
         if (result.error().isPresent() || firing.step().verb().refusal().isPresent()) {
             judge(result.error(), firing);
-        } else if (Statements.isForgotten(result)) {
+        } else if (statements.size() > 1 && StepStatements.leaveTransactionOpen(statements)) {
+            progress.check(
+                    Outcome.BROKEN,
+                    name,
+                    "the transaction is left open, and so is rolled back; add COMMIT");
+        } else if (Statements.isForgotten(result)
+                && (statements.size() == 1
+                        || !List.of("COMMIT", "ROLLBACK").contains(result.commandTag()))) {
             progress.check(
                     Outcome.BROKEN,
                     name,
@@ -495,7 +504,7 @@ final class AdminVerbs {
                     "the answer is " + result.commandTag() + ", which has no rows to compare; add"
                             + " RETURNING, or leave out 'rows'");
         } else if (rows.isPresent()) {
-            List<List<String>> seen = textRows(result);
+            List<List<String>> seen = ResultTable.spelledOut(result);
             progress.check(
                     seen.equals(rows.get()) ? Outcome.HELD : Outcome.BROKEN,
                     name,
@@ -509,24 +518,5 @@ final class AdminVerbs {
         String position = error.position() > 0 ? " at character " + error.position() : "";
         return "refused: " + error.code() + " " + error.message() + position
                 + (error.hint().isEmpty() ? "" : " (" + error.hint() + ")");
-    }
-
-    private static List<List<String>> textRows(StatementResult result) {
-        List<List<String>> rows = new ArrayList<>();
-        for (Row row : result.rows()) {
-            List<String> values = new ArrayList<>();
-            for (int i = 0; i < row.size(); i++) {
-                Kind kind = result.columns().get(i).type().kind();
-                // As a file spells a truth value; all else as psql shows it.
-                values.add(
-                        row.isNull(i)
-                                ? "NULL"
-                                : row.value(i) instanceof Boolean truth
-                                        ? truth.toString()
-                                        : Datums.format(kind, row.value(i)));
-            }
-            rows.add(values);
-        }
-        return rows;
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.canary.Planting;
 import io.biplane.runner.driven.Driver;
+import io.biplane.runner.sql.SqlLint;
 import io.biplane.runner.topology.Conflicts;
 import io.biplane.runner.topology.Survival;
 import io.biplane.scenario.model.Scenario;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * The engine that simulates a cluster for each variant of a scenario. Each variant is a task for
@@ -69,7 +71,10 @@ public final class BiplaneEngine implements ScenarioEngine {
 
     @Override
     public List<Problem> problems(Scenario scenario) {
-        return StepStatements.problems(scenario);
+        return Stream.concat(
+                        StepStatements.problems(scenario).stream(),
+                        SqlLint.problems(scenario).stream())
+                .toList();
     }
 
     @Override

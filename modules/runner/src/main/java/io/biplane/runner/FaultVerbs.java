@@ -21,7 +21,6 @@ import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
-import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.NodeVolume;
 import io.biplane.testbed.cluster.PlacedRange;
@@ -425,7 +424,7 @@ final class FaultVerbs {
         });
         lasting.began(
                 firing,
-                of(firing).begin(new HostFault.Pause(), List.of(Loads.hostOf(verb.load()))));
+                of(firing).begin(new HostFault.Pause(), world.loads().hostsOf(verb.load())));
     }
 
     /** A server that is failing already, or whose process ends first, never takes the order. */
@@ -463,9 +462,9 @@ final class FaultVerbs {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT, "no client of " + verb.load() + " had a session");
         } else {
-            lasting.judgePauses(firing, List.of(Loads.hostOf(verb.load())));
+            lasting.judgePauses(firing, world.loads().hostsOf(verb.load()));
         }
-        world.traceFault(Loads.hostOf(verb.load()), "clients.storm");
+        world.loads().hostsOf(verb.load()).forEach(host -> world.traceFault(host, "clients.storm"));
         world.loads().load(verb.load()).reconnect();
         firing.progress().complete();
     }

@@ -99,6 +99,9 @@ final class TableRanges {
         for (VirtualClusterConfig virtualCluster : cluster.config().virtualClusters()) {
             List<String> tables =
                     Translation.tablesOf(scenario, cluster.fullName(virtualCluster.name()));
+            if (Translation.hasOnlyOwnTables(scenario, cluster.fullName(virtualCluster.name()))) {
+                continue;
+            }
             for (int table = 0; table < Math.max(1, tables.size()); table++) {
                 Span span = cluster.tableSpan(virtualCluster.name(), table);
                 if (span.overlaps(range.span())) {

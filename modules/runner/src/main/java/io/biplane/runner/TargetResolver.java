@@ -289,7 +289,8 @@ final class TargetResolver {
             return coordinatorOf.apply(coordinator.job()).stream().toList();
         }
         if (target instanceof Target.Clients clients) {
-            return List.of(Loads.hostOf(clients.load()));
+            return Loads.hostsOf(
+                    clients.load(), scenario.load(clients.load()).orElseThrow().regions());
         }
         if (target instanceof Target.OfPlace place) {
             return names(nodesOf(place.cluster()).stream()

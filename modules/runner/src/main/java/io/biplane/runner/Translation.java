@@ -5,6 +5,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Int8Span;
 import io.biplane.node.supervisor.EngineKind;
 import io.biplane.runner.own.OwnClass;
+import io.biplane.runner.sql.SqlWorkload;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.LoadSpec;
@@ -78,7 +79,7 @@ public final class Translation {
         return new LoadConfig(
                 load.name(),
                 load.virtualCluster(),
-                load.region(),
+                load.regions(),
                 workload(load),
                 load.clients(),
                 new Schedule(
@@ -259,6 +260,9 @@ public final class Translation {
                             load.clients(),
                             load.arrivals().model() == Arrivals.Model.CLOSED));
         }
+        if (spec instanceof WorkloadSpec.Sql sql) {
+            return new SqlWorkload(sql, load::regionOf);
+        }
         if (spec instanceof WorkloadSpec.Own own) {
             return OwnClass.workloadOf(own.className());
         }
@@ -314,7 +318,9 @@ public final class Translation {
             virtualClusters.add(new VirtualClusterConfig(
                     virtualCluster.name(),
                     tables(scenario, spec, virtualCluster.name()),
-                    virtualCluster.ranges(),
+                    hasOnlyOwnTables(scenario, scenario.fullName(spec, virtualCluster.name()))
+                            ? 1
+                            : virtualCluster.ranges(),
                     splitSpans(scenario, scenario.fullName(spec, virtualCluster.name())),
                     Optional.of(virtualCluster.version()),
                     assignments(virtualCluster.settings())));
@@ -351,7 +357,9 @@ public final class Translation {
     /** One at least, unless its id would be the next load's: nobody makes it. */
     private static int tables(Scenario scenario, ClusterSpec spec, String virtualCluster) {
         int loads = tablesOf(scenario, scenario.fullName(spec, virtualCluster)).size();
-        return spec.virtualized() || scenario.loads().isEmpty() ? Math.max(1, loads) : loads;
+        return spec.virtualized() || scenario.loads().stream().noneMatch(Translation::hasTable)
+                ? Math.max(1, loads)
+                : loads;
     }
 
     private static List<Int8Span> splitSpans(Scenario scenario, String virtualCluster) {
@@ -387,14 +395,28 @@ public final class Translation {
         return isMeta ? new RangePin.Meta() : new RangePin.Liveness();
     }
 
-    /** In the order of their ids. Each load has a table of its own, called as it is. */
+    /** In the order of their ids. Each load but one of scripts has a table, called as it is. */
     static List<String> tablesOf(Scenario scenario, String virtualCluster) {
         return loadsOf(scenario, virtualCluster).map(LoadSpec::name).toList();
     }
 
     private static Stream<LoadSpec> loadsOf(Scenario scenario, String virtualCluster) {
         return inOrderOfTables(scenario).stream()
-                .filter(load -> load.virtualCluster().equals(virtualCluster));
+                .filter(load -> hasTable(load) && load.virtualCluster().equals(virtualCluster));
+    }
+
+    private static boolean hasTable(LoadSpec load) {
+        return !(load.workload() instanceof WorkloadSpec.Sql);
+    }
+
+    /**
+     * Whether all tables of a virtual cluster come from {@code setup}, so that none is split in
+     * advance.
+     */
+    static boolean hasOnlyOwnTables(Scenario scenario, String virtualCluster) {
+        return loadsOf(scenario, virtualCluster).findAny().isEmpty()
+                && scenario.setUp().stream()
+                        .anyMatch(file -> file.virtualCluster().equals(virtualCluster));
     }
 
     private static List<SettingAssignment> assignments(List<SettingSpec> settings) {

@@ -438,6 +438,7 @@ final class VariantOutcome {
                         cluster -> IndexCheck.of(
                                 cluster, sinceZero(world.simulation().nowNanos())));
             case RESTORES_EQUAL -> world.restores().orElseThrow().finding(this::sinceZero);
+            case SQL -> world.invariants().finding(check);
             case STANDBY_EQUAL -> seen.streams().standbyEqual();
             case ZONES_OBEYED -> zones(seen);
             case NO_LOST_WRITES,

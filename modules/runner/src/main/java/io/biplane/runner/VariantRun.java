@@ -123,6 +123,7 @@ final class VariantRun implements AutoCloseable {
         recording.watch(world.clusters().all());
         this.stop = new Stop(scenario.variant(), simulation());
         this.facts = new RunFacts(world.addresses());
+        scenario.loads().forEach(load -> facts.regions(load.name(), load.regions()));
         this.recorder = new RunRecorder(
                 world.clusters().all().stream().map(SimCluster::name).toList(),
                 scenario.environment().disk().sync().toString(),
@@ -178,7 +179,7 @@ final class VariantRun implements AutoCloseable {
     /** All machines, from the client inwards. */
     private List<String> hosts() {
         List<String> hosts = new ArrayList<>();
-        scenario.loads().forEach(load -> hosts.add(Loads.hostOf(load.name())));
+        scenario.loads().forEach(load -> hosts.addAll(Loads.hostsOf(load.name(), load.regions())));
         for (SimCluster cluster : world.clusters().all()) {
             hosts.add(Loads.balancerOf(cluster));
             cluster.nodes().forEach(node -> hosts.add(node.name()));
@@ -246,6 +247,7 @@ final class VariantRun implements AutoCloseable {
         Timeline timeline = timeline(executor, targets, zero);
         stop.attempt(loads::start);
         world.streams().start(observer::note);
+        world.invariants().start();
         Driven driven = new Driven(zero, timeline, targets, executor);
         stop.attempt(() -> driver.drive(driven));
         long ended = driven.end();
@@ -519,6 +521,7 @@ final class VariantRun implements AutoCloseable {
         Convergence convergence = new Convergence(world.clusters(), targets::nameOf);
         simulation().runUntil(Math.min(latest, simulation().nowNanos() + CALM_NANOS));
         loads.readFinalState();
+        world.invariants().runAtEnd();
         world.await(convergence, patienceNanos);
         world.awaitSettings();
     }

@@ -22,7 +22,6 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.border.Border;
-import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Faults;
@@ -141,7 +140,7 @@ final class VerbExecutor {
             Verb verb = step.verb();
             List<List<String>> all = new ArrayList<>(sides);
             if (verb instanceof ClientFault fault) {
-                all.add(List.of(Loads.hostOf(fault.load())));
+                all.add(world.loads().hostsOf(fault.load()));
             } else if (verb instanceof ApplicationFault) {
                 all.add(List.of(Border.HOST));
             } else if (verb instanceof ProcessVerb.MoveNode move) {

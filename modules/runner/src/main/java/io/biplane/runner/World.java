@@ -14,6 +14,8 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.budget.Convergence;
 import io.biplane.runner.replication.Rehearsal;
+import io.biplane.runner.sql.SqlInvariants;
+import io.biplane.runner.sql.SqlSetUp;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
@@ -89,6 +91,7 @@ final class World {
     private final JobWatch jobs;
     private final StagingWatch stagings;
     private final Rehearsal streams;
+    private final SqlInvariants invariants;
 
     /** Present if the scenario asks for {@code restores_equal}. */
     private final Optional<RestoreCheck> restores;
@@ -157,10 +160,11 @@ final class World {
                 this::isSecure,
                 streams.listener(listener));
         scenario.loads().forEach(load -> loads.add(Translation.load(load)));
+        this.invariants = new SqlInvariants(scenario, clusters, simulation, loads);
     }
 
     /**
-     * Boots the clusters and makes the loads' tables; drives the simulation.
+     * Boots the clusters makes the loads' tables and runs {@code setup}; drives the simulation.
      *
      * @param booted called when the actor systems have started
      * @throws SetUpFailed when the clusters do not get ready, or nobody answers
@@ -177,9 +181,13 @@ final class World {
                     + " after 120 virtual seconds");
         }
         Translation.inOrderOfTables(scenario).forEach(load -> loads.setUp(load.name()));
+        scenario.setUp().forEach(file -> SqlSetUp.run(file, clusters));
         for (int i = 0; i < scenario.clusters().size(); i++) {
-            ZoneSetUp.run(
-                    scenario.clusters().get(i).storage().zones(), clusters.all().get(i));
+            SimCluster cluster = clusters.all().get(i);
+            boolean hasOwnZones = scenario.setUp().stream()
+                    .anyMatch(file -> file.configuresZones()
+                            && clusters.of(file.virtualCluster()) == cluster);
+            ZoneSetUp.run(scenario.clusters().get(i).storage().zones(), hasOwnZones, cluster);
         }
         streams.setUp();
     }
@@ -434,6 +442,10 @@ final class World {
         return Target.Coordinator.JOB_TYPES.contains(job)
                 ? jobs.coordinator(job.toUpperCase(Locale.ROOT).replace('-', ' '))
                 : streams.watch().leg(job).flatMap(leg -> jobs.coordinator(leg.job()));
+    }
+
+    SqlInvariants invariants() {
+        return invariants;
     }
 
     StagingWatch stagings() {

@@ -29,10 +29,11 @@ final class ZoneSetUp {
     /**
      * Drives the simulation.
      *
+     * @param hasOwnZones whether {@code setup} has configured zones
      * @throws SetUpFailed when a statement is refused, or the ranges do not follow
      */
-    static void run(List<ZoneSpec> zones, SimCluster cluster) {
-        if (zones.isEmpty()) {
+    static void run(List<ZoneSpec> zones, boolean hasOwnZones, SimCluster cluster) {
+        if (zones.isEmpty() && !hasOwnZones) {
             return;
         }
         Statements statements = new Statements(cluster);
@@ -47,9 +48,9 @@ final class ZoneSetUp {
             simulation.runFor(STEP_NANOS);
         }
         ZoneConformance.firstViolation(cluster).ifPresent(found -> {
-            throw new SetUpFailed(
-                    PATIENCE_SECONDS + " virtual seconds after 'zone_configs' was applied, "
-                            + found.range().id() + " " + found.problem());
+            throw new SetUpFailed(PATIENCE_SECONDS + " virtual seconds after "
+                    + (zones.isEmpty() ? "'setup'" : "'zone_configs'") + " was applied, "
+                    + found.range().id() + " " + found.problem());
         });
     }
 

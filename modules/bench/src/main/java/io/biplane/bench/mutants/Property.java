@@ -105,6 +105,7 @@ record Property(String group, String name, Pattern failure) {
                     SPAN_COUNTS,
                     BANK_TOTAL,
                     ROWS_CONSISTENT,
+                    SQL,
                     OWN -> "^check " + kind.word() + "\\b";
         };
     }

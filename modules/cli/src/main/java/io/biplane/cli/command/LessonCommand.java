@@ -132,7 +132,7 @@ final class LessonCommand implements Callable<Integer> {
     static Optional<LessonFile> read(Path file, Overrides overrides) throws InvalidScenario {
         try {
             return Files.isRegularFile(file)
-                    ? LessonFile.parse(file.toString(), Files.readString(file), overrides)
+                    ? LessonFile.parseAt(file, Files.readString(file), overrides)
                     : Optional.empty();
         } catch (IOException unreadable) {
             return Optional.empty();

@@ -47,9 +47,13 @@ final class Fuzzing {
                 .flatMap(Stream::of)
                 // Classes of the user's have no word.
                 .filter(word -> word != WorkloadSpec.Kind.OWN && word != Check.Kind.OWN)
+                // Theirs is a verb already.
+                .filter(word -> word != WorkloadSpec.Kind.SQL && word != Check.Kind.SQL)
                 .map(word -> ((Enum<?>) word).name().toLowerCase(Locale.ROOT))
                 .forEach(words::add);
         words.removeAll(OF_TWO_CLUSTERS);
+        // A history does not show them, so the oracle cannot count them.
+        words.remove(LoadMetric.RETRIES.word());
         return words;
     }
 

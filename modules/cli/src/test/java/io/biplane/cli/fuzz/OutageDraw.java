@@ -84,6 +84,7 @@ final class OutageDraw {
 
     private List<String> bounds() {
         List<LoadMetric> metrics = new ArrayList<>(List.of(LoadMetric.values()));
+        metrics.remove(LoadMetric.RETRIES);
         List<String> bounds = new ArrayList<>();
         while (bounds.size() < BOUNDS_A_SCOPE) {
             LoadMetric metric = metrics.remove(random.nextInt(metrics.size()));

@@ -9,6 +9,7 @@ import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.scenario.language.grammar.SqlKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.schema.Drawable;
@@ -42,6 +43,20 @@ final class ScenarioDraw {
     private static final int SCOPES_MAX = 5;
 
     private final SimRandom random;
+    /** Without the keys that need SQL files or several regions. */
+    private static final SectionShape BUILT_IN_LOAD = SectionShape.of(
+            "load",
+            "",
+            LoadKeys.LOAD.keys().stream()
+                    .filter(key -> !List.of(
+                                    SqlKeys.SCRIPTS,
+                                    SqlKeys.VARIABLES,
+                                    SqlKeys.MAX_TRIES,
+                                    SqlKeys.DATABASE,
+                                    LoadKeys.REGIONS)
+                            .contains(key))
+                    .toArray(SchemaKey<?>[]::new));
+
     private final Vocabulary words;
     /** A word that the file shall have: it gets every other chance. */
     private final String wanted;
@@ -71,6 +86,8 @@ final class ScenarioDraw {
             boolean omits = key == ScenarioKeys.FAULTS || key == ScenarioKeys.OMIT;
             boolean isBarred = key == ScenarioKeys.EXPECT
                     || key == ScenarioKeys.STREAMS
+                    || key == SqlKeys.SET_UP
+                    || key == SqlKeys.FILES
                     || omits && Fuzzing.SCOPES.contains(wanted);
             if (!isThere && !isBarred && random.chance(0.15)) {
                 entries.add(entry(key.name(), value(key.shape())));
@@ -91,7 +108,7 @@ final class ScenarioDraw {
     private Tree loads() {
         List<Tree.Entry> entries = new ArrayList<>();
         for (String name : LOADS.subList(0, 1 + random.nextInt(LOADS.size()))) {
-            Tree load = frugal(section(LoadKeys.LOAD, 0.3));
+            Tree load = frugal(section(BUILT_IN_LOAD, 0.3));
             String virtualCluster = load.at(LoadKeys.VIRTUAL_CLUSTER.name())
                     .map(value -> ((Tree.Scalar) value).text())
                     .orElse("main");
@@ -134,7 +151,12 @@ final class ScenarioDraw {
         List<Tree.Entry> entries = new ArrayList<>();
         for (SchemaKey<?> key : List.of(ExpectShape.ALWAYS, ExpectShape.SOMETIMES)) {
             if (random.chance(0.5)) {
-                entries.add(entry(key.name(), value(key.shape())));
+                entries.add(entry(
+                        key.name(),
+                        value(
+                                key == ExpectShape.ALWAYS
+                                        ? ListShape.oneOrMore(Measures.CHECK)
+                                        : key.shape())));
             }
         }
         for (int i = random.nextInt(SCOPES_MAX + 1); i > 0; i--) {
@@ -157,6 +179,7 @@ final class ScenarioDraw {
             String metric = words.draw(Measures.METRIC);
             Optional<Metric> known = Measures.METRIC.read(scalar(metric), new ReadContext(0));
             if (known.isPresent()
+                    && !metric.endsWith(".retries")
                     && entries.stream().noneMatch(e -> e.key().text().equals(metric))) {
                 entries.add(entry(metric, scalar(bound(known.get().unit()))));
             }

@@ -112,7 +112,8 @@ final class Vocabulary {
         meanings.put(Names.VIRTUAL_CLUSTER.pattern().replace(name, ""), inCluster);
         meanings.put(name + "\\." + name, oneOf(tables, "main.kv"));
         meanings.put(name + "-[1-9]", oneOf(loads, "kv") + "-[1-3]");
-        meanings.put(name + "(\\.[a-z]+)?", oneOf(loads, "kv") + "(\\.(read|write|transfer))?");
+        meanings.put(
+                name + "(\\.[a-z0-9_-]+){0,2}", oneOf(loads, "kv") + "(\\.(read|write|transfer))?");
         if (choices.isEmpty()) {
             meanings.put("( with [^ =]+=.+)?", "");
         }

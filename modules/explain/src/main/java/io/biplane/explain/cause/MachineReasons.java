@@ -43,7 +43,12 @@ final class MachineReasons {
         }
         long from = step.fromNanos();
         long until = step.untilNanos();
-        String asking = step.part() == Part.RESULT ? troubles.clients().orElse(host) : step.host();
+        String asking = step.part() == Part.RESULT
+                ? troubles.clients().stream()
+                        .max(Comparator.comparing(clients ->
+                                troubles.loss(clients, host, from, until).isPresent()))
+                        .orElse(host)
+                : step.host();
         // Of all that may be wrong with a machine that does not answer, its end says most.
         Kind preferred = usual == Kind.NETWORK ? Kind.PROCESS_DOWN : usual;
         Optional<Trouble> grave =

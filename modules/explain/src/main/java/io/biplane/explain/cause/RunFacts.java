@@ -8,6 +8,7 @@ import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.node.change.NodeChange;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.change.TestbedChange;
+import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause.Kind;
 
@@ -61,6 +62,7 @@ public final class RunFacts {
     private final List<BuggifyFiring> firings = new ArrayList<>();
 
     private final Map<String, String> addresses;
+    private final Map<String, List<String>> regionsByLoad = new TreeMap<>();
     private final List<Marked> marks = new ArrayList<>();
     /** Why a node ends itself, by machine, until it has. */
     private final Map<String, Ending> endings = new TreeMap<>();
@@ -75,6 +77,15 @@ public final class RunFacts {
      */
     public RunFacts(Map<String, String> addresses) {
         this.addresses = new TreeMap<>(addresses);
+    }
+
+    /** Notes the regions of a load's clients. */
+    public void regions(String load, List<String> regions) {
+        regionsByLoad.put(load, regions.stream().distinct().toList());
+    }
+
+    List<String> clientHosts(String load) {
+        return Loads.hostsOf(load, regionsByLoad.getOrDefault(load, List.of()));
     }
 
     /** What the load balancer of a cluster thinks of a node from then on. */

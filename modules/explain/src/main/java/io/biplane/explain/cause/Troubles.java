@@ -1,7 +1,6 @@
 package io.biplane.explain.cause;
 
 import io.biplane.explain.path.Losses;
-import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Cause.Kind;
@@ -247,13 +246,13 @@ public record Troubles(
         long at = still.fromNanos();
         List<Cause> chain = new ArrayList<>(
                 List.of(new Cause(still.kind(), at, "the clients " + still.since())));
-        timeline().last(clients().orElseThrow(), at, at, Subject.PROCESSOR).ifPresent(chain::add);
+        timeline().last(clients().getFirst(), at, at, Subject.PROCESSOR).ifPresent(chain::add);
         return chain;
     }
 
-    /** The machine of those who ask. */
-    Optional<String> clients() {
-        return load.map(Loads::hostOf);
+    /** The machines of those who ask: one per region. */
+    List<String> clients() {
+        return load.map(facts::clientHosts).orElse(List.of());
     }
 
     /** All nodes of the cluster. */

@@ -3,6 +3,8 @@ package io.biplane.runner.admin;
 import io.biplane.checker.history.Visible;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sql.types.Datums;
+import io.biplane.sql.types.Kind;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,25 @@ public final class ResultTable {
                                 : result.columns().get(i).type().kind().toText(row.value(i)));
             }
             rows.add(texts);
+        }
+        return rows;
+    }
+
+    /** The same as a scenario writes them: with true and false spelled out. */
+    public static List<List<String>> spelledOut(StatementResult result) {
+        List<List<String>> rows = new ArrayList<>();
+        for (Row row : result.rows()) {
+            List<String> values = new ArrayList<>();
+            for (int i = 0; i < row.size(); i++) {
+                Kind kind = result.columns().get(i).type().kind();
+                values.add(
+                        row.isNull(i)
+                                ? "NULL"
+                                : row.value(i) instanceof Boolean truth
+                                        ? truth.toString()
+                                        : Datums.format(kind, row.value(i)));
+            }
+            rows.add(values);
         }
         return rows;
     }

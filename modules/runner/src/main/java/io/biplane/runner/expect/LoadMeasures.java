@@ -27,7 +27,7 @@ public final class LoadMeasures {
 
     /**
      * Every metric that {@code expect} knows by a word: those of each load and of each of its
-     * operations, then how often each kind of event happened.
+     * operations and regions, then how often each kind of event happened.
      *
      * @param eventCounts by kind of state change, from the run's zero on
      */
@@ -45,6 +45,11 @@ public final class LoadMeasures {
             samples.operations()
                     .forEach(operation ->
                             addAll(measures, samples, Optional.of(operation), whole, loaded));
+            List<String> regions = scenario.load(samples.load()).orElseThrow().distinctRegions();
+            if (regions.size() > 1) {
+                regions.forEach(
+                        region -> addAll(measures, samples, Optional.of(region), whole, loaded));
+            }
         }
         for (Coverage.Word word : Coverage.Word.values()) {
             measures.add(new Measure(
@@ -101,6 +106,7 @@ public final class LoadMeasures {
             case ERRORS -> some(ended, total.errors());
             case REFUSED -> some(ended, total.failed());
             case UNKNOWN -> some(ended, total.unknown());
+            case RETRIES -> some(ended, samples.retries(total.operation(), window));
             case OPERATIONS -> OptionalDouble.of(total.ok());
             case THROUGHPUT ->
                 nanos > 0

@@ -1,7 +1,9 @@
 package io.biplane.runner.own;
 
 import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.sql.SqlErrors;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.result.Outcome;
 
@@ -36,6 +38,9 @@ public final class WrongStatements {
 
     /** A broken check if a load has such an operation, with the first error. */
     public static Optional<CheckResult> of(LoadSpec load, List<HistoryEvent> history) {
+        if (load.workload() instanceof WorkloadSpec.Sql) {
+            return SqlErrors.ofScripts(load, history);
+        }
         if (!load.workload().isOwn()) {
             return Optional.empty();
         }

@@ -315,7 +315,7 @@ public final class StepEffects {
 
     private static Optional<LoadSpec> loadOn(String host, List<LoadSpec> loads) {
         return loads.stream()
-                .filter(load -> Loads.hostOf(load.name()).equals(host))
+                .filter(load -> Loads.hostsOf(load.name(), load.regions()).contains(host))
                 .findFirst();
     }
 

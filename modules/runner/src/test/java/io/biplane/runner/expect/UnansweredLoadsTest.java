@@ -43,7 +43,7 @@ class UnansweredLoadsTest {
         return new LoadSpec(
                 "kv",
                 "main",
-                Optional.empty(),
+                List.of(),
                 new WorkloadSpec.Kv(10, 32, new WorkloadSpec.Queries(50, 0, 1)),
                 1,
                 new Arrivals(Arrivals.Model.OPEN, 10, 0, HORIZON, 0, List.of()),

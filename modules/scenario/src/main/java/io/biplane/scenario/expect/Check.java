@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param kind which property
  * @param ownClass name of the class that checks, for {@link Kind#OWN}; else empty
+ * @param invariant the query, for {@link Kind#SQL}; else empty
  * @param load the load whose history is checked; empty for kinds that need none
  * @param demand what has to be found
  * @param variant {@code key=value} of the only variant it is about; empty for all
@@ -23,6 +24,7 @@ import java.util.Optional;
 public record Check(
         Kind kind,
         Optional<String> ownClass,
+        Optional<SqlInvariant> invariant,
         Optional<String> load,
         Demand demand,
         Optional<String> variant,
@@ -30,7 +32,28 @@ public record Check(
         boolean isDefault) {
     /** One that has to hold in every variant. */
     public Check(Kind kind, Optional<String> load, SourcePosition position) {
-        this(kind, Optional.empty(), load, Demand.HOLDS, Optional.empty(), position, false);
+        this(
+                kind,
+                Optional.empty(),
+                Optional.empty(),
+                load,
+                Demand.HOLDS,
+                Optional.empty(),
+                position,
+                false);
+    }
+
+    /** One that a query makes. */
+    public static Check of(SqlInvariant invariant, SourcePosition position) {
+        return new Check(
+                Kind.SQL,
+                Optional.empty(),
+                Optional.of(invariant),
+                Optional.empty(),
+                Demand.HOLDS,
+                Optional.empty(),
+                position,
+                false);
     }
 
     /** The safety checks of a load's workload, placed at the load's name. */
@@ -49,6 +72,7 @@ public record Check(
         return kinds.stream()
                 .map(kind -> new Check(
                         kind,
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.of(load.name()),
                         Demand.HOLDS,
@@ -132,6 +156,9 @@ public record Check(
         STANDBY_EQUAL(
                 false,
                 "each stream's standby has every version of the source up to its replicated time. After a failover it equals the source at the failover time, keeps no later version, and has a prefix of each session's writes. Checked in every run with streams"),
+        SQL(
+                false,
+                "your own query returns true, or its rows, at the end and with 'every' during the run (docs/sql-workloads.md)"),
         NO_LOST_WRITES(true, "every acknowledged write of the load is read back at the end"),
         LINEARIZABLE(
                 true,
@@ -182,6 +209,8 @@ public record Check(
     public String label() {
         return demand.prefix()
                 + ownClass.map(name -> name.replaceAll(".*[.$]", "")).orElse(kind.word())
-                + load.map(name -> "(" + name + ")").orElse("");
+                + load.or(() -> invariant.map(SqlInvariant::title))
+                        .map(name -> "(" + name + ")")
+                        .orElse("");
     }
 }

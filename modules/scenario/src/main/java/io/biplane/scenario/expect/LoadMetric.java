@@ -12,6 +12,9 @@ public enum LoadMetric {
             "operations that failed or have an unknown outcome (timeout, lost connection)"),
     REFUSED(Metric.Unit.COUNT, "operations that certainly had no effect (the server refused them)"),
     UNKNOWN(Metric.Unit.COUNT, "operations whose outcome the client cannot know"),
+    RETRIES(
+            Metric.Unit.COUNT,
+            "times that clients started a transaction or script again after 40001"),
     OPERATIONS(Metric.Unit.COUNT, "operations that ended ok"),
     THROUGHPUT(
             Metric.Unit.RATE,

@@ -25,7 +25,8 @@ public sealed interface Metric {
     /**
      * Of one load: {@code kv.p99}, {@code kv.read.p99}.
      *
-     * @param operation empty: all operations of the load
+     * @param operation its name, a region, or both as {@code us-east1.read}; empty: all operations
+     *     of the load
      */
     record OfLoad(String load, Optional<String> operation, LoadMetric metric) implements Metric {
         @Override

@@ -79,7 +79,7 @@ public final class ScenarioFile {
     }
 
     /**
-     * Reads and checks a file.
+     * Reads and checks a file, and the SQL files that it names.
      *
      * @throws IOException when it cannot be read
      * @throws InvalidScenario with all its mistakes
@@ -92,7 +92,7 @@ public final class ScenarioFile {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
-            return parse(path.toString(), text, overrides);
+            return parseAt(path, path.toString(), text, overrides);
         } catch (CharacterCodingException noText) {
             throw new InvalidScenario(List.of(new Problem(
                     new SourcePosition(path.toString(), 1, 1, ""),
@@ -122,6 +122,24 @@ public final class ScenarioFile {
      */
     public static ScenarioFile parse(String file, String source, String text, Overrides overrides)
             throws InvalidScenario {
+        return parse(file, source, text, overrides, Optional.empty());
+    }
+
+    /**
+     * Checks the text of a file, and reads the SQL files that it names from beside that file.
+     *
+     * @param path where the file is
+     * @param file path for positions, and for the scenario's name
+     * @throws InvalidScenario with all its mistakes
+     */
+    public static ScenarioFile parseAt(Path path, String file, String text, Overrides overrides)
+            throws InvalidScenario {
+        return parse(file, file, text, overrides, Optional.of(path));
+    }
+
+    private static ScenarioFile parse(
+            String file, String source, String text, Overrides overrides, Optional<Path> onDisk)
+            throws InvalidScenario {
         List<Problem> syntax = new ArrayList<>();
         Optional<Tree> read = TreeReader.read(source, text, syntax);
         if (read.isEmpty()) {
@@ -130,9 +148,18 @@ public final class ScenarioFile {
         ReadContext context = new ReadContext(0);
         Tree tree = FlagValues.set(Overlay.without(read.get(), LESSON), overrides, context);
         long seed = overrides.seed().orElse(seed(tree));
-        List<Variants.Of> variants = Variants.of(tree, context);
+        List<Variants.Of> variants = new ArrayList<>(Variants.of(tree, context));
+        String whole = text;
+        if (onDisk.isPresent()) {
+            SqlFolder folder = new SqlFolder(onDisk.get(), context);
+            folder.readFor(tree);
+            variants.forEach(one -> folder.readFor(one.tree()));
+            whole = folder.addTo(text, read.get());
+            tree = folder.addTo(tree);
+            variants.replaceAll(one -> new Variants.Of(one.variant(), folder.addTo(one.tree())));
+        }
         ScenarioFile scenarioFile =
-                new ScenarioFile(file, text, tree, seed, variants, Optional.empty());
+                new ScenarioFile(file, whole, tree, seed, variants, Optional.empty());
         Set<Problem> problems = new LinkedHashSet<>(syntax);
         problems.addAll(context.problems());
         scenarioFile.notes.addAll(context.notes());
@@ -394,7 +421,10 @@ public final class ScenarioFile {
                 .orElseThrow();
     }
 
-    /** What was read, before anything was laid over it; the file may have changed since. */
+    /**
+     * What was read, with its SQL files, before anything was laid over it; the file may have
+     * changed since.
+     */
     public String text() {
         return text;
     }

@@ -66,6 +66,7 @@ final class SwarmExpectations {
     private static Tree rest(Tree expect) {
         Tree without = Overlay.without(expect, AS_WRITTEN);
         List<Tree> anomalies = items(expect.at(AS_WRITTEN, ALWAYS)).stream()
+                .filter(Tree.Scalar.class::isInstance)
                 .flatMap(check -> allowed((Tree.Scalar) check).stream())
                 .toList();
         if (anomalies.isEmpty()) {

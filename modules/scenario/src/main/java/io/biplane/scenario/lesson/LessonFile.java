@@ -11,6 +11,7 @@ import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Problem;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,24 @@ public record LessonFile(Scenario scenario, Lesson lesson, String expanded) {
      */
     public static Optional<LessonFile> parse(String file, String text, Overrides overrides)
             throws InvalidScenario {
+        return parse(file, text, () -> ScenarioFile.parse(file, text, overrides));
+    }
+
+    /** The same of a file on disk, which may name SQL files beside it. */
+    public static Optional<LessonFile> parseAt(Path path, String text, Overrides overrides)
+            throws InvalidScenario {
+        return parse(
+                path.toString(),
+                text,
+                () -> ScenarioFile.parseAt(path, path.toString(), text, overrides));
+    }
+
+    private interface ScenarioReader {
+        ScenarioFile read() throws InvalidScenario;
+    }
+
+    private static Optional<LessonFile> parse(String file, String text, ScenarioReader reader)
+            throws InvalidScenario {
         Optional<Tree.Entry> section = TreeReader.read(file, text, new ArrayList<>())
                 .flatMap(tree -> tree instanceof Tree.Mapping mapping
                         ? mapping.entry(ScenarioFile.LESSON)
@@ -43,7 +62,7 @@ public record LessonFile(Scenario scenario, Lesson lesson, String expanded) {
         Optional<Fields> fields = LessonKeys.LESSON.read(section.get().value(), context);
         ScenarioFile scenarioFile;
         try {
-            scenarioFile = ScenarioFile.parse(file, text, overrides);
+            scenarioFile = reader.read();
         } catch (InvalidScenario invalid) {
             invalid.problems().forEach(context::report);
             throw invalid(context);

@@ -2,6 +2,7 @@ package io.biplane.scenario.model;
 
 import io.biplane.scenario.source.SourcePosition;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Optional;
  * @param name key under {@code load}; first word of its metrics ({@code kv.p99}) and name of its
  *     table
  * @param virtualCluster where its table lives; {@code east.main} where there are several clusters
- * @param region of the clients; empty if they are equally near to all nodes
+ * @param regions which the clients take in turn; empty if they are equally near to all nodes
  * @param workload what the clients do
  * @param clients connections; client names are {@code <load>-1} and up
  * @param arrivals when operations are due
@@ -21,10 +22,26 @@ import java.util.Optional;
 public record LoadSpec(
         String name,
         String virtualCluster,
-        Optional<String> region,
+        List<String> regions,
         WorkloadSpec workload,
         int clients,
         Arrivals arrivals,
         long timeoutNanos,
         boolean hasDefaultChecks,
-        SourcePosition position) {}
+        SourcePosition position) {
+    public LoadSpec {
+        regions = List.copyOf(regions);
+    }
+
+    /** The region of a client, 0 and up. */
+    public Optional<String> regionOf(int client) {
+        return regions.isEmpty()
+                ? Optional.empty()
+                : Optional.of(regions.get(client % regions.size()));
+    }
+
+    /** The regions that have metrics of their own; none for a load without a region. */
+    public List<String> distinctRegions() {
+        return regions.stream().distinct().toList();
+    }
+}

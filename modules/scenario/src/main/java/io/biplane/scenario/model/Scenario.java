@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param clusters at least one
  * @param environment network, clocks and disks
  * @param streams in file order
+ * @param setUp SQL files, in the order in which they run
  * @param loads in file order
  * @param timeline by file order; {@code every} is already one step for each firing
  * @param expectations what has to hold for the run to pass
@@ -32,6 +33,7 @@ public record Scenario(
         List<ClusterSpec> clusters,
         Environment environment,
         List<StreamSpec> streams,
+        List<SetUpSpec> setUp,
         List<LoadSpec> loads,
         List<TimelineStep> timeline,
         Expectations expectations,
@@ -39,6 +41,7 @@ public record Scenario(
     public Scenario {
         clusters = List.copyOf(clusters);
         streams = List.copyOf(streams);
+        setUp = List.copyOf(setUp);
         loads = List.copyOf(loads);
         timeline = List.copyOf(timeline);
     }

@@ -3,9 +3,12 @@ package io.biplane.scenario.model;
 import io.biplane.base.key.Int8Keys;
 import io.biplane.base.key.Int8Span;
 import io.biplane.base.random.Latency;
+import io.biplane.scenario.script.Script;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -23,9 +26,19 @@ public sealed interface WorkloadSpec {
         return Int8Span.ALL;
     }
 
-    /** Whether a class of the user's says what the clients do. */
+    /** Whether a class or scripts of the user's say what the clients do. */
     default boolean isOwn() {
-        return this instanceof Own;
+        return this instanceof Own || this instanceof Sql;
+    }
+
+    /** The database that its clients use; empty for the default one. */
+    default Optional<String> database() {
+        return Optional.empty();
+    }
+
+    /** Names of its operations that expectations can be about; none if only a class knows. */
+    default List<String> operations() {
+        return kind().operations();
     }
 
     /** As a file has it: {@code kv}, or the name of a class. */
@@ -152,6 +165,46 @@ public sealed interface WorkloadSpec {
     }
 
     /**
+     * Scripts of the user's. It has no table of its own.
+     *
+     * @param scripts by name; at least one has a weight above 0
+     * @param variables that each execution starts with, besides those of its client
+     * @param maxTries of a script that fails with 40001; 0 for no limit
+     */
+    record Sql(
+            List<Weighted> scripts,
+            SortedMap<String, String> variables,
+            int maxTries,
+            Optional<String> database)
+            implements WorkloadSpec {
+        @Override
+        public Kind kind() {
+            return Kind.SQL;
+        }
+
+        @Override
+        public LongStream primaryKeys() {
+            return LongStream.empty();
+        }
+
+        @Override
+        public List<String> operations() {
+            return scripts.stream().map(each -> each.script().name()).toList();
+        }
+
+        @Override
+        public long thinkNanosMax() {
+            return scripts.stream()
+                    .mapToLong(each -> each.script().fixedSleepNanos())
+                    .max()
+                    .orElse(0);
+        }
+    }
+
+    /** A script, which is chosen in proportion to its weight. */
+    record Weighted(Script script, int weight) {}
+
+    /**
      * What a class of the user's says.
      *
      * @param className with its package
@@ -204,6 +257,8 @@ public sealed interface WorkloadSpec {
                 "transactions that read lists and append to them, for checks of isolation; operation"
                         + " txn",
                 "txn"),
+        /** See {@link Sql}. */
+        SQL("your own scripts in pgbench's language, one operation each (docs/sql-workloads.md)"),
         /** See {@link Own}; what its operations are called, only the class knows. */
         OWN("your own workload class, in a test (docs/chaos-tests.md)");
 

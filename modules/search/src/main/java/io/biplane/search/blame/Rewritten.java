@@ -284,6 +284,7 @@ record Rewritten(
                 scenario.clusters(),
                 scenario.environment(),
                 scenario.streams(),
+                scenario.setUp(),
                 scenario.loads(),
                 timeline,
                 scenario.expectations(),

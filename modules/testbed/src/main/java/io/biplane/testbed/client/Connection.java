@@ -59,6 +59,12 @@ final class Connection {
      */
     private long patientUntilNanos;
 
+    /** Whether the last statement was sent as a prepared one. */
+    private boolean isLastPrepared;
+
+    /** Whether the session has selected its load's database. */
+    private boolean hasDatabase;
+
     /** Whether the node was asked for a session and has not answered. */
     private boolean isAnswerDue;
 
@@ -125,6 +131,10 @@ final class Connection {
                 LoadBalancer.Picked.class, picked -> new Picked(picked.attempt(), picked.host()));
     }
 
+    ClientConfig config() {
+        return config;
+    }
+
     boolean isHeld() {
         return isHeld;
     }
@@ -184,6 +194,7 @@ final class Connection {
         state.attempt++;
         patientUntilNanos = 0;
         preparedBySql.clear();
+        hasDatabase = false;
         timers.cancel("connect");
     }
 
@@ -311,10 +322,30 @@ final class Connection {
         return Optional.of(refused.sqlState() + " " + refused.message());
     }
 
-    /** Sends a statement; it is prepared first when this session has not seen it. */
+    /** What to send in place of an operation's first statement. */
+    Step.Statement beginning(Step.Statement first) {
+        Optional<String> database = config.load().workload().database();
+        return hasDatabase || database.isEmpty()
+                ? first
+                : Step.Statement.ofScript(
+                        UseDatabase.sql(database.get()),
+                        new UseDatabase(first, () -> hasDatabase = true));
+    }
+
+    /**
+     * Sends a statement; unless it is a script's, it is prepared first when this session has not
+     * seen it.
+     */
     long execute(Step.Statement statement) {
         ActorRef<SessionProtocol.Command> session = state.session.orElseThrow();
         ActorRef<SessionProtocol.Event> events = state.relay.orElseThrow().narrow();
+        isLastPrepared = statement.script().isEmpty();
+        if (!isLastPrepared) {
+            session.tell(new SessionProtocol.Execute(
+                    ++state.lastRequestId, statement.sql(), List.of(), events));
+            services.reached(ClientStage.SEND, config.name(), state.node);
+            return state.lastRequestId;
+        }
         String name = preparedBySql.get(statement.sql());
         if (name == null) {
             name = "s" + (preparedBySql.size() + 1);
@@ -339,7 +370,7 @@ final class Connection {
      */
     boolean isAnswerToLast(long requestId, StatementResult result) {
         return requestId == state.lastRequestId
-                || requestId == state.lastRequestId - 1 && !result.isSuccess();
+                || isLastPrepared && requestId == state.lastRequestId - 1 && !result.isSuccess();
     }
 
     /**

@@ -213,7 +213,9 @@ final class HistoryRecorder implements OperationRecorder {
                 pending.firstSentAtNanos(),
                 atNanos,
                 outcome,
-                used);
+                used,
+                new Samples.Client(
+                        client.load().regionOf(client.number()).orElse(""), pending.retries()));
         return used;
     }
 

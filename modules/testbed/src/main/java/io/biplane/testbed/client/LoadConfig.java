@@ -2,6 +2,7 @@ package io.biplane.testbed.client;
 
 import io.biplane.testbed.workload.Workload;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -10,7 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param name of the load, unlike any other's of the run
  * @param virtualCluster whose table they use; {@code east.main} where there are several clusters
- * @param region where they are; empty if they are equally near to all nodes
+ * @param regions where they are, taken in turn; empty if they are equally near to all nodes
  * @param workload what they do
  * @param clients how many; each has one connection
  * @param schedule when operations are due
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
 public record LoadConfig(
         String name,
         String virtualCluster,
-        Optional<String> region,
+        List<String> regions,
         Workload workload,
         int clients,
         Schedule schedule,
@@ -37,11 +38,18 @@ public record LoadConfig(
         return new LoadConfig(
                 name,
                 virtualCluster,
-                Optional.empty(),
+                List.of(),
                 workload,
                 8,
                 Schedule.openLoop(100),
                 10_000_000_000L);
+    }
+
+    /** The region of a client, 0 and up. */
+    public Optional<String> regionOf(int client) {
+        return regions.isEmpty()
+                ? Optional.empty()
+                : Optional.of(regions.get(client % regions.size()));
     }
 
     /** Whether a client, 0 and up, has anything to send. */
@@ -75,16 +83,17 @@ public record LoadConfig(
     /** The same with another number of clients. */
     public LoadConfig withClients(int count) {
         return new LoadConfig(
-                name, virtualCluster, region, workload, count, schedule, timeoutNanos);
+                name, virtualCluster, regions, workload, count, schedule, timeoutNanos);
     }
 
     /** The same, due at other times. */
     public LoadConfig withSchedule(Schedule other) {
-        return new LoadConfig(name, virtualCluster, region, workload, clients, other, timeoutNanos);
+        return new LoadConfig(
+                name, virtualCluster, regions, workload, clients, other, timeoutNanos);
     }
 
     /** The same with another time-out. */
     public LoadConfig withTimeout(long nanos) {
-        return new LoadConfig(name, virtualCluster, region, workload, clients, schedule, nanos);
+        return new LoadConfig(name, virtualCluster, regions, workload, clients, schedule, nanos);
     }
 }

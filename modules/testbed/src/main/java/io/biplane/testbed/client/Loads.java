@@ -38,9 +38,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The loads of a run: a load balancer, and for each load a machine of clients. Methods are control,
- * to be called between {@code run…} calls or from control events; those that say so drive the
- * simulation.
+ * The loads of a run: a load balancer, and for each load a machine of clients per region. Methods
+ * are control, to be called between {@code run…} calls or from control events; those that say so
+ * drive the simulation.
  *
  * <pre>
  *   begin, or add → setUp → start for several that begin together
@@ -159,7 +159,7 @@ public final class Loads {
         if (loads.putIfAbsent(config.name(), new Load(config)) != null) {
             throw new IllegalArgumentException("two loads are called " + config.name());
         }
-        addHost(hostOf(config.name()), config.region());
+        machinesOf(config).forEach(this::addHost);
     }
 
     private Host addHost(String name, Optional<String> region) {
@@ -187,17 +187,17 @@ public final class Loads {
                 && !simulation.network().endpoint(host).region().equals(region.get());
     }
 
-    /** The nodes of a load's region, then the others in groups of equal mean latency. */
-    private List<List<String>> nearest(LoadConfig load) {
-        if (load.region().isEmpty()) {
+    /** The nodes of a client's region, then the others in groups of equal mean latency. */
+    private List<List<String>> nearest(LoadConfig load, int client) {
+        if (load.regions().isEmpty()) {
             return List.of();
         }
         TreeMap<Long, List<String>> groups = new TreeMap<>();
         for (SimNode node : clusterOf(load).machines()) {
-            long distance = isRemoteNode(node.name(), load.region())
+            long distance = isRemoteNode(node.name(), load.regionOf(client))
                     ? simulation
                             .network()
-                            .link(hostOf(load.name()), node.name())
+                            .link(hostOf(load, client), node.name())
                             .latency()
                             .meanNanos()
                     : -1;
@@ -235,23 +235,55 @@ public final class Loads {
                         loads.keySet().stream()
                                 .filter(load -> served.contains(
                                         clusterOf(loads.get(load).config())))
-                                .map(Loads::hostOf))
+                                .flatMap(load ->
+                                        machinesOf(loads.get(load).config()).keySet().stream()))
                 .toList();
     }
 
-    /** Host of a load's clients. */
-    public static String hostOf(String load) {
-        return CLIENTS + load;
+    /**
+     * Hosts of a load's clients: {@code clients-kv}, or one per region, such as
+     * {@code clients-kv@us-east1}.
+     *
+     * @param regions as in {@link LoadConfig}
+     */
+    public static List<String> hostsOf(String load, List<String> regions) {
+        List<String> distinct = regions.stream().distinct().toList();
+        return distinct.size() < 2
+                ? List.of(CLIENTS + load)
+                : distinct.stream().map(region -> CLIENTS + load + "@" + region).toList();
     }
 
-    /** Whether a name is one that {@link #hostOf} gives. */
+    /** The same of a load that was added. */
+    public List<String> hostsOf(String load) {
+        return hostsOf(load, load(load).config().regions());
+    }
+
+    /** The hosts of a load's clients, with their regions. */
+    private static Map<String, Optional<String>> machinesOf(LoadConfig load) {
+        List<String> hosts = hostsOf(load.name(), load.regions());
+        List<String> regions = load.regions().stream().distinct().toList();
+        Map<String, Optional<String>> machines = new LinkedHashMap<>();
+        for (int i = 0; i < hosts.size(); i++) {
+            machines.put(hosts.get(i), regions.stream().skip(i).findFirst());
+        }
+        return machines;
+    }
+
+    private static String hostOf(LoadConfig load, int client) {
+        return load.regions().stream()
+                        .anyMatch(region -> !region.equals(load.regions().getFirst()))
+                ? CLIENTS + load.name() + "@" + load.regionOf(client).orElseThrow()
+                : CLIENTS + load.name();
+    }
+
+    /** Whether a name is one that {@link #hostsOf(String)} gives. */
     public static boolean isOfClients(String host) {
         return host.startsWith(CLIENTS);
     }
 
     /** The load whose clients run on a host that {@link #isOfClients}. */
     public static String loadOf(String host) {
-        return host.substring(CLIENTS.length());
+        return host.substring(CLIENTS.length()).replaceFirst("@.*", "");
     }
 
     /**
@@ -294,13 +326,16 @@ public final class Loads {
 
     private void start(Load load, Schedule schedule) {
         LoadConfig config = load.config().withSchedule(schedule);
-        simulation.host(hostOf(config.name())).boot(services -> clientsOf(services, load, config));
+        for (String host : hostsOf(config.name())) {
+            simulation.host(host).boot(services -> clientsOf(services, host, load, config));
+        }
     }
 
-    private Behavior<Void> clientsOf(HostServices services, Load load, LoadConfig told) {
+    private Behavior<Void> clientsOf(
+            HostServices services, String host, Load load, LoadConfig told) {
         return Behaviors.setup(context -> {
             for (int i = 0; i < told.clients(); i++) {
-                if (told.hasWork(i)) {
+                if (told.hasWork(i) && hostOf(told, i).equals(host)) {
                     ClientConfig config = clientConfig(told, i);
                     load.add(
                             i,
@@ -321,7 +356,7 @@ public final class Loads {
                 number,
                 isSecure.test(cluster) ? Greeting.SECURE : Greeting.INSECURE,
                 balancerOf(cluster),
-                nearest(load),
+                nearest(load, number),
                 zeroNanos);
     }
 
@@ -359,10 +394,12 @@ public final class Loads {
         areOver = true;
         List<Host> paused = new ArrayList<>();
         for (Load load : loads.values()) {
-            Host host = simulation.host(hostOf(load.config().name()));
-            if (host.cpu().isPaused()) {
-                paused.add(host);
-            } else {
+            List<Host> still = hostsOf(load.config().name()).stream()
+                    .map(simulation::host)
+                    .filter(host -> host.cpu().isPaused())
+                    .toList();
+            paused.addAll(still);
+            if (still.isEmpty()) {
                 load.stop();
             }
         }
@@ -553,8 +590,10 @@ public final class Loads {
     /** Whether a machine of clients has a connection to one of some nodes, or is making one. */
     public boolean isConnected(String host, List<String> nodes) {
         return loads.keySet().stream()
-                .filter(load -> hostOf(load).equals(host))
                 .flatMap(recorder::connections)
+                .filter(connection -> hostOf(
+                                connection.config().load(), connection.config().number())
+                        .equals(host))
                 .anyMatch(connection -> connection.isOpen() && nodes.contains(connection.node()));
     }
 }

@@ -2,6 +2,7 @@ package io.biplane.testbed.client;
 
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.workload.ClientOperation;
+import io.biplane.testbed.workload.ScriptState;
 import io.biplane.testbed.workload.Step;
 
 import java.util.Deque;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param at the statement that is next, or runs
  * @param isCounted whether nobody answered in time and the samples say so; what comes later is for
  *     the history alone
+ * @param restarts how often its client has run it again after 40001
  */
 public record Pending(
         ClientOperation operation,
@@ -25,21 +27,29 @@ public record Pending(
         long firstSentAtNanos,
         long lastSentAtNanos,
         Step.Statement at,
-        boolean isCounted) {
+        boolean isCounted,
+        int restarts) {
     static Pending due(ClientOperation operation, long dueAtNanos) {
-        return new Pending(operation, dueAtNanos, -1, -1, operation.first(), false);
+        return new Pending(operation, dueAtNanos, -1, -1, operation.first(), false, 0);
     }
 
     /** From its first statement on, again if it was sent before. */
     Pending sentAt(long nanos) {
         long first = wasSent() ? firstSentAtNanos : nanos;
-        return new Pending(operation, dueAtNanos, first, nanos, operation.first(), isCounted);
+        return new Pending(
+                operation, dueAtNanos, first, nanos, operation.first(), isCounted, restarts);
     }
 
     /** Goes on with another statement. */
     Pending goingOn(Step.Statement next) {
         return new Pending(
-                operation, dueAtNanos, firstSentAtNanos, lastSentAtNanos, next, isCounted);
+                operation,
+                dueAtNanos,
+                firstSentAtNanos,
+                lastSentAtNanos,
+                next,
+                isCounted,
+                restarts);
     }
 
     /** Whether nothing of it took effect, given whether the session never began its statement. */
@@ -60,7 +70,9 @@ public record Pending(
      */
     boolean isSentAgain(boolean neverBegan) {
         return operation.handler().isPresent()
-                ? neverBegan && at.equals(operation.first())
+                ? neverBegan
+                        && (at.equals(operation.first())
+                                || at.script().orElse(null) instanceof UseDatabase)
                 : brokenOff(neverBegan) == Samples.Outcome.FAILED;
     }
 
@@ -91,7 +103,24 @@ public record Pending(
     }
 
     Pending counted() {
-        return new Pending(operation, dueAtNanos, firstSentAtNanos, lastSentAtNanos, at, true);
+        return new Pending(
+                operation, dueAtNanos, firstSentAtNanos, lastSentAtNanos, at, true, restarts);
+    }
+
+    Pending restarted() {
+        return new Pending(
+                operation,
+                dueAtNanos,
+                firstSentAtNanos,
+                lastSentAtNanos,
+                at,
+                isCounted,
+                restarts + 1);
+    }
+
+    /** Those of its client and those of its script. */
+    int retries() {
+        return restarts + at.script().map(ScriptState::retries).orElse(0);
     }
 
     boolean wasSent() {

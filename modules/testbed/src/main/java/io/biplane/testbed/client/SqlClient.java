@@ -13,10 +13,12 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.host.Transport.PeerLost;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.testbed.client.OperationRecorder.Ending;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.workload.ScriptState;
 import io.biplane.testbed.workload.Step;
 
 import java.time.Duration;
@@ -51,6 +53,9 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     /** Ends a transaction of which a statement failed; nobody waits for the answer. */
     private static final Step.Statement ROLLBACK =
             new Step.Statement("ROLLBACK", List.of(), Step.Result::new);
+
+    private static final StatementResult NOTHING_SENT =
+            new StatementResult(List.of(), List.of(), "", Optional.empty(), new WorkCounters());
 
     private final HostServices services;
     private final TimerScheduler<Command> timers;
@@ -285,14 +290,27 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         }
         if (connection.isReady() && (!connection.isHeld() || backlog.element().wasSent())) {
             Pending next = backlog.remove();
-            Pending sent = next.sentAt(sinceZero());
+            Pending sent = next.sentAt(sinceZero())
+                    .goingOn(connection.beginning(next.operation().first()));
             running = Optional.of(sent);
             if (!next.wasSent()) {
                 recorder.invoked(config, connection.node(), sinceZero(), sent);
             }
-            connection.execute(sent.at());
+            send(sent.at());
         }
         watchOldest();
+    }
+
+    private void send(Step.Statement statement) {
+        if (isLocal(statement)) {
+            onReply(NOTHING_SENT);
+        } else {
+            connection.execute(statement);
+        }
+    }
+
+    private static boolean isLocal(Step.Statement statement) {
+        return statement.sql().isEmpty() && statement.script().isPresent();
     }
 
     /** Wakes the client when the next operation has waited long enough, or the session has. */
@@ -330,11 +348,14 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     private void onReply(StatementResult result) {
         Pending pending = running.orElseThrow();
         timers.cancel(TimedOut.INSTANCE);
-        if (!result.isSuccess()) {
+        Optional<ScriptState> script = pending.at().script();
+        if (!result.isSuccess() && script.isEmpty()) {
             onRefused(pending, result.error().orElseThrow());
             return;
         }
-        Step next = pending.at().then().apply(Statements.rows(result));
+        Step next = script.isPresent()
+                ? script.get().after(result, phase != Phase.ENDED && !isTooOld(pending))
+                : pending.at().then().apply(Statements.rows(result));
         if (next instanceof Step.Statement statement) {
             goOn(pending, statement);
         } else if (next instanceof Step.Think think) {
@@ -342,6 +363,13 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             services.reached(ClientStage.THINK, config.name(), "");
             timers.startSingleTimer(Thought.INSTANCE, Thought.INSTANCE, think.time());
             watchOldest();
+        } else if (next instanceof Step.Failure(String error, boolean mayHaveTakenEffect)) {
+            over(
+                    pending,
+                    Ending.without(
+                            pending,
+                            mayHaveTakenEffect ? Samples.Outcome.UNKNOWN : Samples.Outcome.FAILED,
+                            error));
         } else {
             over(pending, new Ending(Samples.Outcome.OK, ((Step.Result) next).value(), ""));
         }
@@ -359,7 +387,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             return;
         }
         running = Optional.of(pending.goingOn(next));
-        connection.execute(next);
+        send(next);
         watchOldest();
     }
 
@@ -376,7 +404,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         boolean hasTime = phase != Phase.ENDED && !isTooOld(pending);
         if (error.code().equals(RETRY) && pending.isRetried() && hasTime) {
             running = Optional.empty();
-            backlog.addFirst(pending);
+            backlog.addFirst(pending.restarted());
             sendNext();
             return;
         }
@@ -500,6 +528,14 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
      */
     private void onConnectionGone(boolean neverBegan, String why) {
         boolean wasThinking = timers.isTimerActive(Thought.INSTANCE);
+        if (wasThinking
+                && phase != Phase.ENDED
+                && running.filter(pending -> isLocal(pending.at()) && !isTooOld(pending))
+                        .isPresent()) {
+            // A script sleeps after its last statement, and needs no session to end.
+            connection.open(connection.node());
+            return;
+        }
         timers.cancel(Thought.INSTANCE);
         timers.cancel(TimedOut.INSTANCE);
         String lostNode = connection.node();

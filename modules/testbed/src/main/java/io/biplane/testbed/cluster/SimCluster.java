@@ -438,10 +438,14 @@ public final class SimCluster {
      */
     public Optional<SimNode> runSql(
             String virtualCluster, String sql, Consumer<StatementResult> result) {
-        Optional<SimNode> chosen =
-                Availability.toAsk(this, node -> node.served().contains(virtualCluster));
+        Optional<SimNode> chosen = nodeServing(virtualCluster);
         chosen.ifPresent(node -> node.runSql(virtualCluster, sql, result));
         return chosen;
+    }
+
+    /** The node that an administrator would send SQL to now; empty when none is up. */
+    public Optional<SimNode> nodeServing(String virtualCluster) {
+        return Availability.toAsk(this, node -> node.served().contains(virtualCluster));
     }
 
     /**

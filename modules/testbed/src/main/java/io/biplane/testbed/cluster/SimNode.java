@@ -374,6 +374,16 @@ public final class SimNode {
     }
 
     /**
+     * Runs statements as {@code root} in one session, until one fails.
+     *
+     * @param result of the one that fails, else of the last; as for a single statement
+     */
+    public void runSql(
+            String virtualCluster, List<String> statements, Consumer<StatementResult> result) {
+        run(virtualCluster, statements, true, result);
+    }
+
+    /**
      * Runs statements as {@code root} between {@code BEGIN} and {@code COMMIT}.
      *
      * @param result of the first that fails, else of the commit; as for {@link #runSql}

@@ -46,9 +46,6 @@ public final class Samples {
 
     private static final Outcome[] OUTCOMES = Outcome.values();
 
-    /** Every operation is meant; no index, and not what stands for an unknown one. */
-    private static final int ALL = -2;
-
     /** So many successes show a load's usual latency. Our choice. */
     private static final int USUAL_SUCCESSES = 20;
 
@@ -61,6 +58,7 @@ public final class Samples {
     private long[] doneAtNanos = new long[1024];
     private int[] kinds = new int[1024];
     private RangeUse[] ranges = new RangeUse[1024];
+    private Client[] clients = new Client[1024];
     private int count;
     /** Samples by operation that did not end ok. */
     private long[] errors = new long[4];
@@ -84,6 +82,16 @@ public final class Samples {
      */
     public record Window(long fromNanos, long untilNanos) {}
 
+    /**
+     * What a sample has of its client.
+     *
+     * @param region empty if it has none
+     * @param retries how often it started the operation again after 40001
+     */
+    public record Client(String region, int retries) {
+        public static final Client PLAIN = new Client("", 0);
+    }
+
     /** Name of the load. */
     public String load() {
         return load;
@@ -101,7 +109,7 @@ public final class Samples {
 
     /** Adds an operation that reached no range. */
     public void add(String operation, long dueAt, long sentAt, long doneAt, Outcome outcome) {
-        add(operation, dueAt, sentAt, doneAt, outcome, RangeUse.NONE);
+        add(operation, dueAt, sentAt, doneAt, outcome, RangeUse.NONE, Client.PLAIN);
     }
 
     /**
@@ -115,7 +123,8 @@ public final class Samples {
             long sentAt,
             long doneAt,
             Outcome outcome,
-            RangeUse used) {
+            RangeUse used,
+            Client client) {
         if (count == kinds.length) {
             grow();
         }
@@ -123,6 +132,7 @@ public final class Samples {
         sentAtNanos[count] = sentAt;
         doneAtNanos[count] = doneAt;
         ranges[count] = used;
+        clients[count] = client.equals(Client.PLAIN) ? Client.PLAIN : client;
         int index = indexOf(operation);
         kinds[count] = index * OUTCOMES.length + outcome.ordinal();
         if (outcome != Outcome.OK) {
@@ -140,6 +150,7 @@ public final class Samples {
         copy.doneAtNanos = doneAtNanos.clone();
         copy.kinds = kinds.clone();
         copy.ranges = ranges.clone();
+        copy.clients = clients.clone();
         copy.count = count;
         copy.errors = errors.clone();
         copy.calms = calms;
@@ -208,7 +219,8 @@ public final class Samples {
                         sentAtNanos[i],
                         doneAtNanos[i],
                         outcome,
-                        ranges[i]);
+                        ranges[i],
+                        clients[i]);
             }
         }
         rest.calms = calms;
@@ -250,9 +262,9 @@ public final class Samples {
     /** As {@link #total}, for many windows: each costs only what is in it. */
     public Function<Window, OperationTotal> totals(String operation) {
         TreeMap<Long, List<Integer>> byMoment = new TreeMap<>();
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         IntStream.range(0, count)
-                .filter(i -> isMeant(wanted, i))
+                .filter(i -> wanted.test(i))
                 .forEach(i -> byMoment.computeIfAbsent(countsAt(i), at -> new ArrayList<>(1))
                         .add(i));
         return window -> {
@@ -277,19 +289,33 @@ public final class Samples {
         return totals.of(virtualCluster, "", "");
     }
 
-    /** The number of an operation, {@link #ALL} for an empty name. */
-    private int wanted(String operation) {
-        return operation.isEmpty() ? ALL : operations.indexOf(operation);
+    /**
+     * The samples of an operation, a region, or both ({@code us-east1.read}); all for an empty
+     * name.
+     */
+    private IntPredicate wanted(String name) {
+        int index = operations.indexOf(name);
+        if (name.isEmpty() || index >= 0) {
+            return sample -> index < 0 || index == kinds[sample] / OUTCOMES.length;
+        }
+        String[] parts = name.split("\\.", 2);
+        IntPredicate operation = wanted(parts.length == 1 ? "" : parts[1]);
+        return sample -> clients[sample].region().equals(parts[0]) && operation.test(sample);
     }
 
-    private boolean isMeant(int wanted, int sample) {
-        return wanted == ALL || wanted == kinds[sample] / OUTCOMES.length;
+    /** How often operations that count in a window were started again after 40001. */
+    public long retries(String operation, Window window) {
+        return IntStream.range(0, count)
+                .filter(wanted(operation))
+                .filter(i -> isIn(window, i))
+                .mapToLong(i -> clients[i].retries())
+                .sum();
     }
 
     private void addTo(SampleTotals totals, String operation, Window window) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         for (int i = 0; i < count; i++) {
-            if (isMeant(wanted, i) && isIn(window, i)) {
+            if (wanted.test(i) && isIn(window, i)) {
                 totals.add(outcome(i), dueAtNanos[i], sentAtNanos[i], doneAtNanos[i]);
             }
         }
@@ -328,11 +354,11 @@ public final class Samples {
 
     /** The stretches in which operations of a kind waited or failed on a range; range by range. */
     public List<Silences.Silence> rangeSilences(String operation, Window window) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         RangeSilences silences = new RangeSilences(
                 window.fromNanos(), Math.min(window.untilNanos(), lastKnownNanos()));
         for (int i = count - 1; i >= 0; i--) {
-            if (isMeant(wanted, i)) {
+            if (wanted.test(i)) {
                 silences.operation(ranges[i], doneAtNanos[i], outcome(i) == Outcome.OK);
             }
         }
@@ -377,10 +403,10 @@ public final class Samples {
 
     /** Looks at the operations that were due in a window after the last success. */
     private boolean endsInFailures(String operation, Window window, long thinkNanos) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         long sinceNanos = Math.max(window.fromNanos(), lastAcknowledgedNanos(operation));
         int[] failed = IntStream.range(0, count)
-                .filter(i -> isMeant(wanted, i)
+                .filter(i -> wanted.test(i)
                         && dueAtNanos[i] >= sinceNanos
                         && dueAtNanos[i] < window.untilNanos()
                         && hasFailedOrHangs(i, window.untilNanos(), thinkNanos))
@@ -427,11 +453,11 @@ public final class Samples {
 
     /** The stretches in which no operation of a kind ended ok on any range, in order of time. */
     public List<Silences.Silence> silences(String operation, Window window) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         Silences silences =
                 new Silences(window.fromNanos(), Math.min(window.untilNanos(), lastKnownNanos()));
         for (int i = count - 1; i >= 0; i--) {
-            if (isMeant(wanted, i)) {
+            if (wanted.test(i)) {
                 silences.operation(
                         dueAtNanos[i],
                         doneAtNanos[i],
@@ -449,10 +475,10 @@ public final class Samples {
      * for the client's turn.
      */
     public long neverSent(String operation, Window window) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         long never = 0;
         for (int i = 0; i < count; i++) {
-            never += sentAtNanos[i] < 0 && isMeant(wanted, i) && isIn(window, i) ? 1 : 0;
+            never += sentAtNanos[i] < 0 && wanted.test(i) && isIn(window, i) ? 1 : 0;
         }
         return never;
     }
@@ -462,12 +488,12 @@ public final class Samples {
      * the window's start when there is none.
      */
     public long slowestDueAt(String operation, Window window) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         long slowest = -1;
         long at = window.fromNanos();
         for (int i = 0; i < count; i++) {
             if (isIn(window, i)
-                    && isMeant(wanted, i)
+                    && wanted.test(i)
                     && outcome(i).isTimed()
                     && doneAtNanos[i] - dueAtNanos[i] > slowest) {
                 slowest = doneAtNanos[i] - dueAtNanos[i];
@@ -482,11 +508,11 @@ public final class Samples {
      * when all did. An empty name means all operations.
      */
     public long firstErrorDueAt(String operation, Window window) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         long first = -1;
         for (int i = 0; i < count; i++) {
             if (isIn(window, i)
-                    && isMeant(wanted, i)
+                    && wanted.test(i)
                     && kinds[i] % OUTCOMES.length != 0
                     && (first < 0 || dueAtNanos[i] < first)) {
                 first = dueAtNanos[i];
@@ -497,22 +523,22 @@ public final class Samples {
 
     /** How many operations ended ok within a window, whenever they were due. */
     public long acknowledged(String operation, Window window) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         long ok = 0;
         for (int i = 0; i < count; i++) {
             boolean isWithin =
                     window.fromNanos() <= doneAtNanos[i] && doneAtNanos[i] < window.untilNanos();
             boolean isOk = kinds[i] % OUTCOMES.length == Outcome.OK.ordinal();
-            ok += isWithin && isOk && isMeant(wanted, i) ? 1 : 0;
+            ok += isWithin && isOk && wanted.test(i) ? 1 : 0;
         }
         return ok;
     }
 
     /** When the last operation of a kind ended ok; {@code Long.MIN_VALUE} if none did. */
     public long lastAcknowledgedNanos(String operation) {
-        int wanted = wanted(operation);
+        IntPredicate wanted = wanted(operation);
         return IntStream.range(0, count)
-                .filter(i -> isMeant(wanted, i) && outcome(i) == Outcome.OK)
+                .filter(i -> wanted.test(i) && outcome(i) == Outcome.OK)
                 .mapToLong(i -> doneAtNanos[i])
                 .reduce(Long.MIN_VALUE, Math::max);
     }
@@ -607,5 +633,6 @@ public final class Samples {
         doneAtNanos = Arrays.copyOf(doneAtNanos, size);
         kinds = Arrays.copyOf(kinds, size);
         ranges = Arrays.copyOf(ranges, size);
+        clients = Arrays.copyOf(clients, size);
     }
 }

@@ -199,6 +199,9 @@ public record ClientOperation(
      * @param neverBegan whether the session certainly never began that one
      */
     public boolean hadNoEffect(Step.Statement last, boolean neverBegan) {
+        if (last.script().isPresent()) {
+            return last.script().get().hadNoEffect(neverBegan);
+        }
         return isTransaction()
                 ? neverBegan || !last.sql().equals(COMMIT)
                 : neverBegan && last.equals(first);

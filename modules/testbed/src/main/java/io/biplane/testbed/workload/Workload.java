@@ -4,6 +4,7 @@ import io.biplane.base.random.SimRandom;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the clients of a load do. One instance serves all clients of one load, on one thread, and
@@ -16,6 +17,11 @@ public interface Workload {
      * steps call as the load: {@code leaseholder(main.kv)}.
      */
     List<String> schema();
+
+    /** The database that its clients use; empty for the default one. */
+    default Optional<String> database() {
+        return Optional.empty();
+    }
 
     /** Statements that put the first rows in, run once after the schema. */
     default List<ClientOperation> initialRows() {

@@ -73,8 +73,10 @@ final class ExpectBinder {
         List<Check> checks = new ArrayList<>();
         List<Check> written = expected.always().stream()
                 .filter(check -> check.variant().map(variant::has).orElse(true))
+                .map(check -> SqlBinder.bound(check, known))
                 .toList();
         checkDemands(written);
+        SqlBinder.checkNames(written, known.context());
         List<Check.Kind> always = new ArrayList<>(ALWAYS);
         if (known.clusters().areSeveral()) {
             always.add(Check.Kind.CLUSTER_ISOLATION);
@@ -160,6 +162,7 @@ final class ExpectBinder {
             case ROWS_CONSISTENT -> List.of(WorkloadSpec.Kind.RECORDS);
             case NO_LOST_WRITES -> List.of(WorkloadSpec.Kind.KV, WorkloadSpec.Kind.BANK);
             case OWN,
+                    SQL,
                     RAFT_SAFETY,
                     SINGLE_LEASEHOLDER,
                     TENANT_ISOLATION,
@@ -315,7 +318,7 @@ final class ExpectBinder {
         Optional<LoadSpec> load = known.checkLoad(ofLoad.load(), position);
         if (load.isPresent() && ofLoad.operation().isPresent() && isOfThisVariant(scope)) {
             WorkloadSpec workload = load.get().workload();
-            List<String> operations = workload.kind().operations();
+            List<String> operations = ClientRegions.withRegions(load.get(), workload.operations());
             String operation = ofLoad.operation().get();
             if (workload.kind() != WorkloadSpec.Kind.OWN && !operations.contains(operation)) {
                 report(

@@ -420,7 +420,7 @@ record Known(
     private int rangesMax(RangeRef.OfTable table) {
         boolean mayBeOwn = !loadNames.contains(table.table())
                 && loads.stream()
-                        .anyMatch(load -> load.workload().isOwn()
+                        .anyMatch(load -> load.workload() instanceof WorkloadSpec.Own
                                 && load.virtualCluster().equals(table.virtualCluster()));
         return mayBeOwn ? Integer.MAX_VALUE : rangeCounts.of(table.virtualCluster(), table.table());
     }
@@ -437,7 +437,21 @@ record Known(
     private RangeRef.OfTable checkTable(
             RangeRef.OfTable table, boolean isNumbered, SourcePosition position) {
         int highest = rangesMax(table);
-        if (highest > 0 && !loadNames.contains(table.table())) {
+        boolean hasScripts =
+                loads.stream().anyMatch(load -> load.workload() instanceof WorkloadSpec.Sql);
+        // A load of scripts has no table of its own name.
+        boolean isOfLoad = loadNames.contains(table.table())
+                && loads.stream()
+                        .noneMatch(load -> load.name().equals(table.table())
+                                && load.workload() instanceof WorkloadSpec.Sql);
+        if (highest == 0 && !isOfLoad && hasScripts) {
+            report(
+                    position,
+                    "there is no table '" + table.table() + "' here",
+                    "name one that 'setup' creates; to place its replicas, use ALTER TABLE … CONFIGURE ZONE there");
+            return table;
+        }
+        if (highest > 0 && !isOfLoad) {
             if (table.index() > highest) {
                 report(
                         position,

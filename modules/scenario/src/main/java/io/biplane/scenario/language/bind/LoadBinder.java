@@ -27,9 +27,11 @@ final class LoadBinder {
     private static final long OPEN_RATE_MAX = 1_000_000;
 
     private final Known known;
+    private final SqlBinder sql;
     private final long horizonNanos;
 
-    LoadBinder(Known known, long horizonNanos) {
+    LoadBinder(Known known, SqlBinder sql, long horizonNanos) {
+        this.sql = sql;
         this.known = known;
         this.horizonNanos = horizonNanos;
     }
@@ -38,8 +40,7 @@ final class LoadBinder {
     Optional<LoadSpec> bind(MapShape.Named<String, Fields> entry) {
         Fields fields = entry.value();
         String virtualCluster = virtualCluster(entry);
-        Optional<String> region = fields.optional(LoadKeys.REGION);
-        region.ifPresent(name -> known.checkRegion(name, fields.position(LoadKeys.REGION)));
+        List<String> regions = ClientRegions.of(fields, known);
         if (fields.isBroken()) {
             return Optional.empty();
         }
@@ -54,7 +55,7 @@ final class LoadBinder {
         return Optional.of(new LoadSpec(
                 entry.key(),
                 virtualCluster,
-                region,
+                regions,
                 workload(fields, workload),
                 fields.value(LoadKeys.CLIENTS),
                 arrivals(fields, until),
@@ -106,7 +107,7 @@ final class LoadBinder {
                 fields.optional(LoadKeys.ONLY).orElse(List.of()));
     }
 
-    private static WorkloadSpec workload(Fields fields, OwnClasses.Workload workload) {
+    private WorkloadSpec workload(Fields fields, OwnClasses.Workload workload) {
         return switch (workload.kind()) {
             case KV ->
                 new WorkloadSpec.Kv(
@@ -132,6 +133,7 @@ final class LoadBinder {
                         fields.value(WorkloadKeys.MAX_TXN_LENGTH),
                         fields.value(WorkloadKeys.THINK),
                         fields.value(WorkloadKeys.MAX_WRITES_PER_KEY));
+            case SQL -> sql.workload(fields);
             case OWN -> new WorkloadSpec.Own(workload.word());
         };
     }

@@ -10,6 +10,7 @@ import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.scenario.language.grammar.SqlKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.TimingKeys;
 import io.biplane.scenario.language.schema.Fields;
@@ -126,7 +127,8 @@ public final class ScenarioBinder {
         long horizonNanos = horizonNanos(fields);
         List<String> loadNames =
                 tree.at(ScenarioKeys.LOAD.name()).map(Tree::keys).orElse(List.of());
-        RangeCounts toCome = new TimelineTables(steps(tree), loadNames);
+        SqlBinder sql = new SqlBinder(tree, context);
+        RangeCounts toCome = new TimelineTables(steps(tree), sql.texts(), loadNames);
         Known known = new Known(
                 new Clusters(names(clusterFields, tree, streams), clusters, context),
                 streams,
@@ -140,7 +142,7 @@ public final class ScenarioBinder {
                         present.rangeCounts().of(virtualCluster, table),
                         toCome.of(virtualCluster, table)),
                 context);
-        LoadBinder loadBinder = new LoadBinder(known, horizonNanos);
+        LoadBinder loadBinder = new LoadBinder(known, sql, horizonNanos);
         List<LoadSpec> loads = fields.optional(ScenarioKeys.LOAD).orElse(List.of()).stream()
                 .flatMap(entry -> loadBinder.bind(entry).stream())
                 .toList();
@@ -178,6 +180,7 @@ public final class ScenarioBinder {
                 clusters,
                 environment,
                 streams.specs(),
+                sql.setUp(fields.optional(SqlKeys.SET_UP).orElse(List.of()), all),
                 loads,
                 omission.timeline(),
                 judged,

@@ -12,11 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** What the steps of a file may do to tables, read from their text before they are bound. */
+/**
+ * What the steps and SQL files of a scenario may do to tables, read from their text before they are
+ * bound.
+ */
 @NullMarked
 final class TimelineTables implements RangeCounts {
     private static final Pattern CREATED = Pattern.compile(
-            "create\\s+table\\s+(?:if\\s+not\\s+exists\\s+)?(?:\\S+?\\.)*\"?([\\w-]+)");
+            "(?:create\\s+table\\s+(?:if\\s+not\\s+exists\\s+)?|rename\\s+to\\s+)(?:[^\\s.(]+\\.)*\"?([\\w-]+)");
     private static final Pattern SPLITS =
             Pattern.compile("\\bsplit\\s+at\\b|\\bconfigure\\s+zone\\b");
 
@@ -24,18 +27,23 @@ final class TimelineTables implements RangeCounts {
     private final List<String> loadNames;
     private boolean maySplit;
 
-    TimelineTables(List<Tree> steps, List<String> loadNames) {
+    TimelineTables(List<Tree> steps, List<String> sqlFiles, List<String> loadNames) {
+        sqlFiles.forEach(this::read);
         this.loadNames = loadNames;
         String sql = AdminVerb.Sql.FACTS.word();
         for (Tree step : steps) {
             maySplit |= step.at(AdminVerb.Split.FACTS.word()).isPresent();
             if (step.at(sql, VerbKeys.STATEMENT.name()).or(() -> step.at(sql)).orElse(step)
                     instanceof Tree.Scalar statement) {
-                String text = statement.text().toLowerCase(Locale.ROOT);
-                maySplit |= SPLITS.matcher(text).find();
-                CREATED.matcher(text).results().forEach(name -> created.add(name.group(1)));
+                read(statement.text());
             }
         }
+    }
+
+    private void read(String sql) {
+        String text = sql.toLowerCase(Locale.ROOT);
+        maySplit |= SPLITS.matcher(text).find();
+        CREATED.matcher(text).results().forEach(name -> created.add(name.group(1)));
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class ExpectShape implements Shape<ExpectShape.Expected> {
     public static final SchemaKey<List<Check>> ALWAYS = SchemaKey.optional(
             "always",
-            ListShape.oneOrMore(Measures.CHECK),
+            ListShape.oneOrMore(new CheckShape()),
             "Checks that must pass at all times. With 'not' before it, a check must fail;"
                     + " with 'maybe not', it may fail. With 'with <key>=<value>' after it, it"
                     + " applies only to that variant.");

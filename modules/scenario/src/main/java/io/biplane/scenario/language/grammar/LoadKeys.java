@@ -6,6 +6,7 @@ import static io.biplane.scenario.language.schema.SchemaKey.required;
 
 import io.biplane.scenario.language.schema.Drawable;
 import io.biplane.scenario.language.schema.ListShape;
+import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
@@ -26,7 +27,7 @@ public final class LoadKeys {
                     + " rows. bank transfers money between accounts and audits the total. records"
                     + " inserts, updates and deletes contended rows, and finds them by key, span"
                     + " and secondary index. append runs transactions that read lists and append to"
-                    + " them. A fully qualified class name runs your own workload"
+                    + " them. sql runs your own scripts (docs/sql-workloads.md). A fully qualified class name runs your own workload"
                     + " (docs/chaos-tests.md).");
     public static final SchemaKey<String> CLUSTER = optional(
             "cluster",
@@ -44,6 +45,11 @@ public final class LoadKeys {
             Names.NAME_TYPE,
             "Region of the clients, which must have a node. They connect to its healthy nodes, or else to "
                     + "the nearest others. Without it, clients are equally near to all nodes and use them in turn.");
+    public static final SchemaKey<List<MapShape.Named<String, Double>>> REGIONS = optional(
+            "regions",
+            new MapShape<>(Names.NAME_TYPE, Quantities.SHARE, 1),
+            "Regions with their shares of the clients, in place of 'region': { us-east1: 70%, us-west1: 30% }."
+                    + " Each has metrics of its own, such as <load>.us-east1.p99.");
     public static final SchemaKey<Integer> CLIENTS = defaulted(
             "clients",
             new Drawable<>(Quantities.count("client-count", 1, 10_000)),
@@ -112,7 +118,7 @@ public final class LoadKeys {
 
     private static SchemaKey<?>[] keys() {
         List<SchemaKey<?>> keys = new ArrayList<>(
-                List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, REGION, CLIENTS, MODEL, RATE));
+                List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, REGION, REGIONS, CLIENTS, MODEL, RATE));
         keys.addAll(WorkloadKeys.ALL);
         keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT, DEFAULT_CHECKS));
         return keys.toArray(SchemaKey<?>[]::new);

@@ -204,6 +204,7 @@ public final class ScenarioKeys {
             TIMINGS,
             BALANCER,
             LOCKSTEP,
+            SqlKeys.SET_UP,
             LOAD,
             TIMELINE,
             FAULTS,
@@ -217,7 +218,8 @@ public final class ScenarioKeys {
             STRICT,
             COMPARE,
             VARIANTS,
-            EXPECT);
+            EXPECT,
+            SqlKeys.FILES);
 
     /** Largest number of combinations of {@code variants} and {@code compare}. */
     public static final int VARIANTS_MAX = 8;

@@ -340,8 +340,8 @@ public final class VerbKeys {
             SQL_CLUSTER,
             EXPECT_ERROR);
 
-    public static final SchemaKey<String> STATEMENT =
-            required("statement", Names.TEXT, "One SQL statement.");
+    public static final SchemaKey<String> STATEMENT = required(
+            "statement", Names.TEXT, "One SQL statement, or several with semicolons between them.");
     public static final SchemaKey<List<List<String>>> ROWS = optional(
             "rows",
             ListShape.of(ListShape.oneOrMore(Names.TEXT), 0),
@@ -349,10 +349,10 @@ public final class VerbKeys {
                     + " false spelled out. Other rows fail the run.");
     public static final VerbShape SQL = VerbShape.withShorthand(
             AdminVerb.Sql.FACTS,
-            "Runs one statement in a separate administrator session, which ends with it;"
-                    + " BEGIN or the SET of a session variable therefore fails the run. If the node"
-                    + " dies first, the statement is not retried, because it may have been"
-                    + " executed.",
+            "Runs statements in a separate administrator session, one by one, until one fails."
+                    + " 'rows' applies to the last. The session ends with the step, so a final SET of a"
+                    + " session variable, or a transaction left open, fails the run. If the node dies"
+                    + " first, nothing is retried, because it may have been executed.",
             STATEMENT,
             SQL_CLUSTER,
             ROWS,

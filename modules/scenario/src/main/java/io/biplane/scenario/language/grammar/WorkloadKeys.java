@@ -109,7 +109,11 @@ public final class WorkloadKeys {
             LISTS,
             MAX_TXN_LENGTH,
             MAX_WRITES_PER_KEY,
-            THINK);
+            THINK,
+            SqlKeys.SCRIPTS,
+            SqlKeys.VARIABLES,
+            SqlKeys.MAX_TRIES,
+            SqlKeys.DATABASE);
 
     private WorkloadKeys() {}
 
@@ -133,6 +137,8 @@ public final class WorkloadKeys {
             case BANK -> List.of(ACCOUNTS, MAX_TRANSFER);
             case RECORDS -> List.of(READ_PERCENT, ROWS, SECONDARY_INDEX, SCHEMA_CHANGE_PERCENT);
             case APPEND -> List.of(LISTS, MAX_TXN_LENGTH, MAX_WRITES_PER_KEY, THINK);
+            case SQL ->
+                List.of(SqlKeys.SCRIPTS, SqlKeys.VARIABLES, SqlKeys.MAX_TRIES, SqlKeys.DATABASE);
             case OWN -> List.of();
         };
     }

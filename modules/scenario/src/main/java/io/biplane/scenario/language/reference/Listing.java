@@ -56,7 +56,9 @@ public final class Listing {
     private static List<Row> checkers() {
         List<Row> rows = new ArrayList<>();
         for (Check.Kind kind : Check.Kind.values()) {
-            String word = kind == Check.Kind.OWN ? "<class>" : kind.word();
+            String word = kind == Check.Kind.OWN
+                    ? "<class>"
+                    : kind == Check.Kind.SQL ? "sql: <query>" : kind.word();
             rows.add(new Row(word + (kind.needsLoad() ? "(<load>)" : ""), kind.summary()));
         }
         return rows;

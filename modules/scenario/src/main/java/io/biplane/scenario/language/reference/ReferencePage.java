@@ -6,6 +6,7 @@ import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
+import io.biplane.scenario.language.grammar.SqlKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.grammar.TimingKeys;
@@ -55,6 +56,7 @@ public final class ReferencePage {
         section("`object_store`", BackupKeys.OBJECT_STORE);
         section("`timings`", TimingKeys.TIMINGS);
         section("`balancer`", EnvironmentKeys.BALANCER);
+        section("`setup`: an entry", SqlKeys.SET_UP_ENTRY);
         section("`load.<name>`", LoadKeys.LOAD);
         List<SchemaKey<?>> stepKeys = StepKeys.STEP.keys().stream()
                 .filter(key -> !VerbKeys.words().contains(key.name()))
@@ -62,6 +64,7 @@ public final class ReferencePage {
         heading("`timeline`: a step", StepKeys.STEP.doc());
         table(stepKeys);
         section("`budget`", BudgetKeys.BUDGET);
+        section("`expect.always`: a query", SqlKeys.INVARIANT);
     }
 
     private void verbs() {

@@ -63,7 +63,7 @@ public final class Fields {
      * scenario writes every default out, so what may be left out may be written, too.
      */
     public boolean isChanged(SchemaKey<?> key) {
-        return has(key) && !value(key).equals(defaultOf(key));
+        return has(key) && (key.defaultText().isEmpty() || !value(key).equals(defaultOf(key)));
     }
 
     /** Where the key's value stands; the section's position when it was left out. */

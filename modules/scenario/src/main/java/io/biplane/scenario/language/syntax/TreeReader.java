@@ -29,6 +29,9 @@ public final class TreeReader {
     private static final String TOO_DEEP =
             "nested more than " + DEPTH_MAX + " levels deep, or an anchor holds itself";
 
+    /** Our choice: room for the SQL files that a scenario may contain, and their indentation. */
+    private static final int CODE_POINTS_MAX = 32 << 20;
+
     /** Values that aliases may add to a document. Our choice: far more than a scenario has. */
     private static final int ALIASED_VALUES_MAX = 100_000;
 
@@ -74,6 +77,7 @@ public final class TreeReader {
     private Optional<Tree> read(String text) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(file)
+                .setCodePointLimit(CODE_POINTS_MAX)
                 .setAllowDuplicateKeys(true)
                 .build();
         try {

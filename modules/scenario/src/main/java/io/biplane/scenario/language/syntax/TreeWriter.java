@@ -47,8 +47,21 @@ public final class TreeWriter {
         }
     }
 
+    /** Whether a text has several lines, and a literal block gives it back unchanged. */
+    private static boolean fitsBlock(String text) {
+        return text.lines().count() > 1
+                && text.equals(text.strip() + "\n")
+                && text.chars()
+                        .allMatch(c -> c == '\n'
+                                || c == '\t'
+                                || (c >= ' ' && c <= '~')
+                                || Character.isLetter(c));
+    }
+
     private static void value(Tree value, int indent, StringBuilder out) {
-        if (isFlow(value)) {
+        if (value instanceof Tree.Scalar scalar && fitsBlock(scalar.text())) {
+            out.append(" |\n").append(scalar.text().indent(indent + 2));
+        } else if (isFlow(value)) {
             out.append(' ').append(flow(value)).append('\n');
         } else {
             out.append('\n');

@@ -39,7 +39,7 @@ public final class Measures {
 
     private static final String OF_STREAM =
             Names.NAME + "\\.(" + String.join("|", STREAM_METRICS.keySet()) + ")";
-    private static final String METRIC_PATTERN = Names.NAME + "(\\.[a-z]+)?\\.("
+    private static final String METRIC_PATTERN = Names.NAME + "(\\.[a-z0-9_-]+){0,2}\\.("
             + String.join("|", LOAD_METRICS.keySet()) + ")"
             + "|" + OF_STREAM + "|duration|" + COUNT + "|" + String.join("|", COVERAGE.keySet());
 
@@ -85,6 +85,7 @@ public final class Measures {
     private static Map<String, Check.Kind> checks() {
         Map<String, Check.Kind> checks = Names.wordsOf(Check.Kind.values());
         checks.remove(Check.Kind.OWN.word());
+        checks.remove(Check.Kind.SQL.word());
         return checks;
     }
 
@@ -108,7 +109,7 @@ public final class Measures {
             throw BadValue.shape(
                     "unknown check '" + text + "'" + Suggestion.hint(text, CHECKS.keySet()),
                     "known: " + String.join(", ", CHECKS.keySet())
-                            + "; or a class of your own, with its package");
+                            + "; sql: <query>; or a class of your own, with its package");
         }
         Optional<String> load = Optional.ofNullable(call.group(3));
         if (kind.needsLoad() != load.isPresent()) {
@@ -127,7 +128,14 @@ public final class Measures {
                 .findFirst()
                 .orElseThrow();
         return new Check(
-                kind, ownClass, load, demand, Optional.ofNullable(call.group(4)), position, false);
+                kind,
+                ownClass,
+                Optional.empty(),
+                load,
+                demand,
+                Optional.ofNullable(call.group(4)),
+                position,
+                false);
     }
 
     private static Coverage coverage(String text, SourcePosition position) throws BadValue {
@@ -171,7 +179,10 @@ public final class Measures {
             String[] parts = text.split("\\.");
             return new Metric.OfLoad(
                     parts[0],
-                    parts.length == 3 ? Optional.of(parts[1]) : Optional.empty(),
+                    parts.length > 2
+                            ? Optional.of(
+                                    text.substring(text.indexOf('.') + 1, text.lastIndexOf('.')))
+                            : Optional.empty(),
                     LOAD_METRICS.get(parts[parts.length - 1]));
         }
         throw unknownMetric(text);

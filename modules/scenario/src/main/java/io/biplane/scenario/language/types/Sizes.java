@@ -14,6 +14,9 @@ public final class Sizes {
     private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB");
     private static final Pattern SIZE_PATTERN = Pattern.compile(NUMBER_AND_UNIT);
 
+    private static final Pattern BANDWIDTH_PATTERN = Pattern.compile(
+            "([1-9][0-9]{0,5}(?:\\.[0-9]{1,3})?|0\\.[0-9]{0,2}[1-9]) ?(?:([kKMG])(i?))?(B/s|bit/s|bps)");
+
     /** Bytes of a memory, at least 1. */
     public static final ScalarType<Long> SIZE = ScalarType.text(
             "size",
@@ -25,19 +28,31 @@ public final class Sizes {
     /** Bytes a second, at least 1. */
     public static final ScalarType<Long> BANDWIDTH = ScalarType.text(
                     "bandwidth",
-                    "bytes per second above 0, such as 125MiB/s",
+                    "a bandwidth above 0, such as 125MiB/s, 25kB/s or 20Mbit/s",
                     "125MiB/s",
-                    NUMBER_AND_UNIT + "/s",
-                    (text, mark) -> bytes(
-                            text.endsWith("/s") ? text.substring(0, text.length() - 2) : "",
-                            "'" + text + "' is no bandwidth above 0",
-                            "125MiB/s"))
+                    BANDWIDTH_PATTERN.pattern(),
+                    (text, mark) -> bytesPerSecond(text))
             .drawnBy((from, to, random) -> {
                 Quantities.checkOrder(from, to);
                 return size(random.between(from, to)) + "/s";
             });
 
     private Sizes() {}
+
+    /** The prefixes k, M and G are powers of 1000, and with an i powers of 1024. */
+    private static long bytesPerSecond(String text) throws BadValue {
+        Matcher parts = BANDWIDTH_PATTERN.matcher(text);
+        if (!parts.matches()) {
+            throw BadValue.shape(
+                    "'" + text + "' is no bandwidth above 0",
+                    "write it like 125MiB/s, 25kB/s or 20Mbit/s");
+        }
+        int power =
+                parts.group(2) == null ? 0 : "KMG".indexOf(parts.group(2).replace('k', 'K')) + 1;
+        double amount = Double.parseDouble(parts.group(1))
+                * StrictMath.pow("i".equals(parts.group(3)) ? 1024 : 1000, power);
+        return Math.max(1, Math.round(parts.group(4).equals("B/s") ? amount : amount / Byte.SIZE));
+    }
 
     /** In the smallest unit in which it has no more than six digits. */
     private static String size(long bytes) {

@@ -1,0 +1,155 @@
+package io.biplane.scenario.script;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Splits a SQL file into statements and backslash commands, skipping quotes and comments. */
+public final class SqlScanner {
+    private static final Pattern DOLLAR_QUOTE =
+            Pattern.compile("(?<![\\w$])\\$([A-Za-z_]\\w*)?\\$");
+
+    /** The line from which a migration of goose, sql-migrate or dbmate undoes itself. */
+    private static final Pattern DOWN_SECTION =
+            Pattern.compile("(?im)^--\\s*(\\+goose down|\\+migrate down|migrate:down)\\b");
+
+    private final SqlFile file;
+    private final String text;
+    private int at;
+
+    SqlScanner(SqlFile file) {
+        this(file, file.text());
+    }
+
+    private SqlScanner(SqlFile file, String text) {
+        this.file = file;
+        this.text = text;
+    }
+
+    /**
+     * The statements of a set-up file, without the down section of a migration.
+     *
+     * @throws BadScript if it has a backslash command, or leaves a transaction open
+     */
+    public static List<SqlStatement> statements(SqlFile file) throws BadScript {
+        Matcher down = DOWN_SECTION.matcher(file.text());
+        SqlScanner scanner = new SqlScanner(
+                file, down.find() ? file.text().substring(0, down.start()) : file.text());
+        List<SqlStatement> statements = new ArrayList<>();
+        int openedAt = -1;
+        while (scanner.hasNext()) {
+            if (scanner.isAtCommand()) {
+                throw new BadScript(
+                        file,
+                        scanner.at,
+                        "a set-up file cannot have backslash commands",
+                        "remove the line; load rows with INSERT, and name a database under 'setup'");
+            }
+            SqlStatement statement = scanner.statement();
+            statements.add(statement);
+            if (!statement.kind().leavesOpen(openedAt >= 0)) {
+                openedAt = -1;
+            } else if (openedAt < 0) {
+                openedAt = statement.offset();
+            }
+        }
+        if (openedAt >= 0) {
+            throw new BadScript(file, openedAt, "this transaction never ends", "add COMMIT;");
+        }
+        return statements;
+    }
+
+    /** Moves to the next statement or command. */
+    boolean hasNext() throws BadScript {
+        while (at < text.length()) {
+            if (text.charAt(at) == ';') {
+                at++;
+            } else if (!skipBlank()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean isAtCommand() {
+        return text.charAt(at) == '\\';
+    }
+
+    int offset() {
+        return at;
+    }
+
+    /** Passes a backslash command with its continuation lines, and returns where it ends. */
+    int skipCommand() {
+        do {
+            at = after("\n", at);
+        } while (at < text.length() && text.startsWith("\\\n", at - 2));
+        return at;
+    }
+
+    /** Reads up to a semicolon, a backslash or the end of the file. */
+    SqlStatement statement() throws BadScript {
+        int start = at;
+        int end = at;
+        while (at < text.length() && text.charAt(at) != ';' && !isAtCommand()) {
+            if (!skipBlank()) {
+                skipToken();
+                end = at;
+            }
+        }
+        return new SqlStatement(file, start, text.substring(start, end));
+    }
+
+    private boolean skipBlank() throws BadScript {
+        int start = at;
+        if (Character.isWhitespace(text.charAt(at))) {
+            at++;
+        } else if (text.startsWith("--", at)) {
+            at = after("\n", at);
+        } else if (text.startsWith("/*", at)) {
+            at = closed("*/", at + 2, "comment");
+        }
+        return at > start;
+    }
+
+    private void skipToken() throws BadScript {
+        char first = text.charAt(at);
+        if (first == '\'' && at > 0 && isEscapePrefix(at - 1)) {
+            int end = at + 1;
+            while (end < text.length()
+                    && (text.charAt(end) != '\'' || text.startsWith("''", end))) {
+                end += text.charAt(end) == '\\' || text.charAt(end) == '\'' ? 2 : 1;
+            }
+            at = closed("'", end, "quote");
+        } else if (first == '\'' || first == '"') {
+            at = closed(String.valueOf(first), at + 1, "quote");
+        } else if (first == '$') {
+            Matcher tag = DOLLAR_QUOTE.matcher(text).useTransparentBounds(true);
+            at = tag.region(at, text.length()).lookingAt()
+                    ? closed(tag.group(), tag.end(), "quote")
+                    : at + 1;
+        } else {
+            at++;
+        }
+    }
+
+    /** Backslashes escape in {@code E'…'} and {@code b'…'}. */
+    private boolean isEscapePrefix(int index) {
+        return "EeBb".indexOf(text.charAt(index)) >= 0
+                && (index == 0 || !Character.isJavaIdentifierPart(text.charAt(index - 1)));
+    }
+
+    private int closed(String closing, int from, String what) throws BadScript {
+        int found = text.indexOf(closing, from);
+        if (found < 0) {
+            throw new BadScript(file, at, "this " + what + " is not closed", "add " + closing);
+        }
+        return found + closing.length();
+    }
+
+    private int after(String closing, int from) {
+        int found = text.indexOf(closing, from);
+        return found < 0 ? text.length() : found + closing.length();
+    }
+}
