@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Messages as frames. Their size always counts; the bytes themselves are made only where somebody
+ * Messages as frames. Their size is counted when a link, a rule or a watcher needs it; the bytes themselves are made only where somebody
  * wants to see them: in the wire check, and when a packet is damaged.
  *
  * <p>A network without codecs carries whatever it is given, by reference, at a flat size.
@@ -59,8 +59,12 @@ final class Framing {
 
     /** The message as its receiver gets it. */
     Object carried(Consumer<WireWriter> to, Object message) {
-        Optional<WireMessage> wire = isChecking ? onWire(message) : Optional.empty();
+        Optional<WireMessage> wire = onWire(message);
         if (wire.isEmpty()) {
+            return message;
+        }
+        if (!isChecking) {
+            codecs.get().codec(wire.get()); // fails if there is none
             return message;
         }
         WireWriter out = WireWriter.encoding();

@@ -412,7 +412,10 @@ public final class Network {
 
     private void sendFrom(Endpoint from, Packet packet) {
         Link link = link(from, packet.to);
-        counters.sent(packet.bytes());
+        counters.sent();
+        if (!arrivals.isEmpty()) {
+            packet.bytes(); // counted now, while a handshake may still be part of it
+        }
         rules.copy(link, packet);
         // A reset waits behind nothing.
         if (packet instanceof Packet.Lost || !rules.queue(link, packet, Optional.empty())) {
@@ -458,7 +461,8 @@ public final class Network {
         Attempt first = isReset ? Attempt.OPEN : tcp.attempt(packet, passage);
         if (first == Attempt.OPEN && tcp.isClear() && isWhole(link.from(), packet.to)
                 || isReset && loss(link.from(), packet.to) < 1) {
-            link.schedule(tcp, packet, passage, link.arrival(packet.bytes(), passage.extraNanos()));
+            int bytes = link.spec().bytesPerSecond() > 0 ? packet.bytes() : 0;
+            link.schedule(tcp, packet, passage, link.arrival(bytes, passage.extraNanos()));
         } else if (!isReset) {
             tcp.send(packet, passage, first);
         } else if (rules.holds(link)) {

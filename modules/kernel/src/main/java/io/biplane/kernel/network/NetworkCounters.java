@@ -5,7 +5,6 @@ public final class NetworkCounters {
     /** What is counted. */
     enum Count {
         SENT,
-        BYTES,
         DROPPED,
         REFUSED,
         CORRUPT,
@@ -17,9 +16,8 @@ public final class NetworkCounters {
 
     NetworkCounters() {}
 
-    void sent(int bytes) {
+    void sent() {
         counts[Count.SENT.ordinal()]++;
-        counts[Count.BYTES.ordinal()] += bytes;
     }
 
     void dropped() {
@@ -46,11 +44,6 @@ public final class NetworkCounters {
     /** Packets sent, dropped ones included. */
     public long sentPackets() {
         return counts[Count.SENT.ordinal()];
-    }
-
-    /** Bytes sent, dropped packets included. */
-    public long sentBytes() {
-        return counts[Count.BYTES.ordinal()];
     }
 
     /** Packets lost to rules or links. */

@@ -53,7 +53,8 @@ public final class WireCodecs {
         return Optional.ofNullable(byClass.get(messageClass));
     }
 
-    private WireCodec<?> codec(WireMessage message) {
+    /** @throws InvariantViolation if the message has none */
+    public WireCodec<?> codec(WireMessage message) {
         WireCodec<?> codec = byClass.get(message.getClass());
         if (codec == null) {
             throw new InvariantViolation("no codec for " + message.getClass().getName()

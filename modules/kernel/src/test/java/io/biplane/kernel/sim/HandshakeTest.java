@@ -79,13 +79,13 @@ class HandshakeTest {
     @Test
     void only_the_first_message_of_a_connection_brings_a_handshake() {
         boot(friends("ada", "bob"), friends("bob", "ada"));
+        List<Integer> sizes = new ArrayList<>();
+        simulation.network().onArrival(packet -> sizes.add(packet.bytes()));
         tell("hello");
-        long first = simulation.network().counters().sentBytes();
         tell("again");
-        long next = simulation.network().counters().sentBytes() - first;
         assertThat(seen).containsExactly("n1 is ada", "hello", "again");
         // A frame of 8 bytes, a destination of 2, a message of 2 and a text of 1 + 3.
-        assertThat(first - next).isEqualTo(16);
+        assertThat(sizes.get(0) - sizes.get(1)).isEqualTo(16);
     }
 
     @Test

@@ -174,7 +174,6 @@ class WireTest {
             Actors.tell(run.host("n1"), "cd");
             run.runUntil(100 * MS);
             assertThat(arrivedAt).containsExactly(15 * MS, 25 * MS);
-            assertThat(run.network().counters().sentBytes()).isEqualTo(34);
         }
     }
 
