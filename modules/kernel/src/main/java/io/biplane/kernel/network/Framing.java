@@ -22,8 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Messages as frames. Their size is counted when a link, a rule or a watcher needs it; the bytes themselves are made only where somebody
- * wants to see them: in the wire check, and when a packet is damaged.
+ * Messages as frames. Their size is counted when a link, a rule or a watcher needs it; the bytes
+ * themselves are made only where somebody wants to see them: in the wire check, and when a packet
+ * is damaged.
  *
  * <p>A network without codecs carries whatever it is given, by reference, at a flat size.
  */

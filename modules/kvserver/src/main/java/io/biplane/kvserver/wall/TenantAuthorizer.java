@@ -88,8 +88,8 @@ public final class TenantAuthorizer {
         if (batch.meta().isPresent() && !own.contains(batch.meta().get().anchor())) {
             return batch.meta().map(TxnMeta::anchor);
         }
-        for (KvRequest request : batch.requests()) {
-            if (request instanceof KvRequest.Stage stage) {
+        for (KvRequest part : batch.requests()) {
+            if (part instanceof KvRequest.Stage stage) {
                 for (Key key : stage.writes()) {
                     if (!own.contains(key)) {
                         return Optional.of(key);
