@@ -18,36 +18,31 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The swarm gate of this project's own build: the four scenarios that look for any bug hold without
- * one, every kind of their faults takes effect, logs are cut, snapshots of Raft and of the journal
- * are made, leases move, a node drains, a version is finalized, and the canaries are found. A
- * number of seeds and no budget, so that a slow machine comes to the same verdict.
- *
- * <p>Seen to fail with seeds 1 and 5 of the dense scenario while rows were compared with what the
- * replicas of an ended process remembered.
+ * The swarm gate of this project's own build. Every kind of fault takes effect, every step fires,
+ * the canaries are found, and no check fails. It has a number of seeds and no budget, so that a
+ * slow machine comes to the same verdict.
  */
+@Tag("slow")
 class SwarmGateTest {
     private static final String FILES = "../bench/src/main/resources/";
+    private static final String SCENARIOS = "../../scenarios/";
 
     @TempDir
     private Path folder;
 
+    /**
+     * Seen to fail with seeds 1 and 5 of the dense scenario while rows were compared with what the
+     * replicas of an ended process remembered.
+     */
     @Test
-    @Tag("slow")
     void the_scenarios_that_look_for_bugs_find_none() {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-
-        // In this process, which compiles the simulator anyway.
-        int code = BiplaneCommand.execute(
-                environment(new PrintStream(printed, true, StandardCharsets.UTF_8)),
-                "swarm",
-                "--gate",
-                "--repeat=0",
-                "--out=" + folder,
-                "../../scenarios/faults/standard.yaml",
+        String printed = gate(
+                SCENARIOS + "faults/standard.yaml",
                 FILES + "dense.yaml",
                 FILES + "mixed.yaml",
                 FILES + "records.yaml",
@@ -59,12 +54,38 @@ class SwarmGateTest {
                 "--floor=drained=1",
                 "--floor=version_finalized=1");
 
-        String told = printed.toString(StandardCharsets.UTF_8);
-        assertThat(code).as(told).isZero();
-        assertThat(told).contains("HELD  28 of 28 runs");
+        assertThat(printed).contains("HELD  28 of 28 runs");
         assertThat(folder.resolve("latest/summary.html"))
                 .content()
                 .contains("Outages by phase", "<td>during kill</td>");
+    }
+
+    @Test
+    void backups_replication_splits_and_schema_changes_hold_under_faults() {
+        String printed = gate(
+                SCENARIOS + "together/backups.yaml",
+                SCENARIOS + "together/failback.yaml",
+                SCENARIOS + "together/upgrade.yaml",
+                "--seeds=1..3",
+                "--floor=range_split=1");
+
+        assertThat(printed).contains("HELD  9 of 9 runs");
+    }
+
+    /** Runs in this process, whose simulator is compiled already. Returns the output. */
+    private String gate(String... arguments) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        List<String> all =
+                new ArrayList<>(List.of("swarm", "--gate", "--repeat=0", "--out=" + folder));
+        all.addAll(List.of(arguments));
+
+        int code = BiplaneCommand.execute(
+                environment(new PrintStream(bytes, true, StandardCharsets.UTF_8)),
+                all.toArray(String[]::new));
+
+        String printed = bytes.toString(StandardCharsets.UTF_8);
+        assertThat(code).as(printed).isZero();
+        return printed;
     }
 
     private static CliEnvironment environment(PrintStream printed) {
