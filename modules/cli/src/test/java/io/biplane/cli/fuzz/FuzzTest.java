@@ -117,6 +117,26 @@ class FuzzTest {
         assertThat(measured).contains("unavailable");
     }
 
+    @Test
+    void when_oneRangeOfSeveralHasAnOutage_then_bothReadingsAgree() throws Exception {
+        assertThat(complaints("""
+                scenario: one range
+                horizon: 8s
+                clusters:
+                  e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 3 } } }
+                load: { kv: { workload: kv, clients: 20, rate: 30/s, timeout: 1s } }
+                timeline:
+                  - { at: 2s, id: still, pause: leaseholder(main.kv/2), for: 2500ms }
+                  - { at: 3s, id: half, mark: half }
+                  - { at: 6s, pause: leaseholder(main.kv/3) }
+                expect:
+                  before half: { kv.unavailable: "> 1s" }
+                  during still: { kv.write.unavailable: < 1s }
+                  overall: { kv.unavailable: < 20s }
+                """)).isEmpty();
+        assertThat(measured).contains("unavailable");
+    }
+
     /** Drawn as 4889 and four more. */
     @Test
     void when_aStatementIsNeverAnswered_then_itsStepLastsToTheEnd() throws Exception {
