@@ -1,10 +1,7 @@
 package io.biplane.scenario.expect;
 
-import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.source.SourcePosition;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -54,32 +51,6 @@ public record Check(
                 Optional.empty(),
                 position,
                 false);
-    }
-
-    /** The safety checks of a load's workload, placed at the load's name. */
-    public static List<Check> defaultsOf(LoadSpec load) {
-        List<Kind> kinds = switch (load.workload()) {
-            case WorkloadSpec.Kv kv
-            when kv.queries().spanPercent() > 0 ->
-                List.of(Kind.NO_LOST_WRITES, Kind.LINEARIZABLE, Kind.SPAN_COUNTS);
-            case WorkloadSpec.Kv _ -> List.of(Kind.NO_LOST_WRITES, Kind.LINEARIZABLE);
-            case WorkloadSpec.Bank _ -> List.of(Kind.BANK_TOTAL, Kind.NO_LOST_WRITES);
-            case WorkloadSpec.Records _ -> List.of(Kind.ROWS_CONSISTENT);
-            case WorkloadSpec.Append _ -> List.of(Kind.SERIALIZABLE, Kind.LINEARIZABLE);
-            // Only its author knows what the operations of any other workload mean.
-            default -> List.of();
-        };
-        return kinds.stream()
-                .map(kind -> new Check(
-                        kind,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(load.name()),
-                        Demand.HOLDS,
-                        Optional.empty(),
-                        load.position(),
-                        true))
-                .toList();
     }
 
     /** What has to be found of a property. */

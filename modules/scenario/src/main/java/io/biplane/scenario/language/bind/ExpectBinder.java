@@ -96,7 +96,7 @@ final class ExpectBinder {
                 .filter(LoadSpec::hasDefaultChecks)
                 .filter(load -> expected.always().stream()
                         .noneMatch(check -> check.load().equals(Optional.of(load.name()))))
-                .forEach(load -> checks.addAll(Check.defaultsOf(load)));
+                .forEach(load -> checks.addAll(DefaultChecks.of(load)));
         written.forEach(this::checkLoad);
         // What a flag leaves no variant for is still to be spelled right.
         expected.always().stream()
