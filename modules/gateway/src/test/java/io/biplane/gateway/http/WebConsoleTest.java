@@ -274,7 +274,7 @@ class WebConsoleTest {
 
     /** Its process is up, yet its liveness record runs out: no client is to be sent there. */
     private void checkIsolated(String cookie) throws Exception {
-        type("\\fault isolate: n3", cookie);
+        type("\\fault partition: { between: [[n3], [others]] }", cookie);
         awaitReadiness(port + 2, 503);
         assertThat(get("/_status/vars?cluster=system", "").body())
                 .contains("liveness_livenodes{node_id=\"1\",tenant=\"system\"} 2.0\n");
