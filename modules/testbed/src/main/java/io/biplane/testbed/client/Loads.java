@@ -242,7 +242,7 @@ public final class Loads {
 
     /**
      * Hosts of a load's clients: {@code clients-kv}, or one per region, such as
-     * {@code clients-kv@us-east1}.
+     * {@code clients-kv_us-east1}.
      *
      * @param regions as in {@link LoadConfig}
      */
@@ -250,7 +250,7 @@ public final class Loads {
         List<String> distinct = regions.stream().distinct().toList();
         return distinct.size() < 2
                 ? List.of(CLIENTS + load)
-                : distinct.stream().map(region -> CLIENTS + load + "@" + region).toList();
+                : distinct.stream().map(region -> CLIENTS + load + "_" + region).toList();
     }
 
     /** The same of a load that was added. */
@@ -272,7 +272,7 @@ public final class Loads {
     private static String hostOf(LoadConfig load, int client) {
         return load.regions().stream()
                         .anyMatch(region -> !region.equals(load.regions().getFirst()))
-                ? CLIENTS + load.name() + "@" + load.regionOf(client).orElseThrow()
+                ? CLIENTS + load.name() + "_" + load.regionOf(client).orElseThrow()
                 : CLIENTS + load.name();
     }
 
@@ -283,7 +283,7 @@ public final class Loads {
 
     /** The load whose clients run on a host that {@link #isOfClients}. */
     public static String loadOf(String host) {
-        return host.substring(CLIENTS.length()).replaceFirst("@.*", "");
+        return host.substring(CLIENTS.length()).replaceFirst("_.*", "");
     }
 
     /**
