@@ -454,6 +454,33 @@ class SwarmMishapsTest {
                 .containsPattern("same in another process +1 of 1");
     }
 
+    @Test
+    void a_failure_with_sql_files_is_confirmed_and_its_folder_replays_without_them()
+            throws IOException {
+        String schema = file("schema.sql", "CREATE TABLE t (k INT)");
+        String script = file("add.sql", "INSERT INTO t VALUES (:iteration)");
+        String scenario = file("own.yaml", """
+                scenario: own
+                horizon: 1s
+                clusters: { e: { nodes: 1, storage: heap } }
+                setup: schema.sql
+                load: { app: { workload: sql, clients: 1, rate: 10/s, scripts: { add.sql: 1 } } }
+                expect: { always: [{ name: empty, sql: SELECT k FROM t, rows: [] }] }
+                """);
+
+        assertThat(told(1, scenario, "--seeds=1"))
+                .contains("sql(empty)")
+                .doesNotContain("has changed", "not run in a fresh process");
+
+        Path run = current().resolve("failures/own-s1/latest").toRealPath();
+        for (String path : List.of(schema, script, scenario)) {
+            Files.delete(Path.of(path));
+        }
+        Session replay = session(new Session(), seed -> {});
+        assertThat(replay.run("replay", run.toString())).as(replay.err()).isEqualTo(1);
+        assertThat(replay.out()).contains("sql(empty)");
+    }
+
     /** The files change while it runs, so that no other process is started. */
     @Test
     void files_of_one_name_are_told_apart_and_one_that_has_changed_is_no_divergence()

@@ -4,7 +4,12 @@ import io.biplane.clustered.message.ToWorker;
 import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.swarm.SwarmRun.Confirmation;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
 import io.biplane.storage.file.FileTrees;
+
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Has each broken run of a swarm made again by another process, which leaves its report.
@@ -20,7 +24,7 @@ import java.util.function.Consumer;
  * @param order has the files as they were read
  * @param arguments of {@code biplane run} that all runs have
  * @param folder the swarm's
- * @param tell takes a word on what could not be done
+ * @param environment gets a message about what could not be done
  */
 record Confirming(
         Swarm asked,
@@ -28,7 +32,7 @@ record Confirming(
         List<String> arguments,
         Path folder,
         FreshProcess process,
-        Consumer<String> tell) {
+        CliEnvironment environment) {
     /** The run with what the other process saw. */
     SwarmRun of(SwarmRun run) {
         if (run.verdict() != SwarmRun.Verdict.BROKEN) {
@@ -49,7 +53,7 @@ record Confirming(
             return run.confirmed(seen);
         } catch (IOException failed) {
             // What was found is told all the same, on a full disk above all.
-            tell.accept(
+            environment.tell(
                     "no report of seed " + run.seed() + " in " + own + ": " + failed.getMessage());
             return run.confirmed(Confirmation.MISSING);
         }
@@ -70,14 +74,25 @@ record Confirming(
 
     /** Another text makes another run, which is no fault of the simulator. */
     private void refuseChanged(SwarmRun run, Path own) throws IOException {
-        String read = order.files().get(asked.files().indexOf(asked.file(run))).text();
+        ToWorker.File sent = order.files().get(asked.files().indexOf(asked.file(run)));
         Path file = Path.of(run.file());
-        if (!Files.isRegularFile(file)
-                || !Files.readString(file, StandardCharsets.UTF_8).equals(read)) {
+        if (!isUnchanged(file, sent)) {
             Files.createDirectories(own);
-            Files.writeString(own.resolve(file.getFileName()), read, StandardCharsets.UTF_8);
+            Files.writeString(own.resolve(file.getFileName()), sent.text(), StandardCharsets.UTF_8);
             throw new IOException(
                     file + " has changed since the swarm read it; the original is stored there");
+        }
+    }
+
+    /** The scenario is loaded again, since its text includes its SQL files. */
+    private boolean isUnchanged(Path file, ToWorker.File sent) {
+        try {
+            return OrderedRuns.flagsOf(order, sent)
+                    .load(file, environment)
+                    .text()
+                    .equals(sent.text());
+        } catch (CommandFailure | CommandLine.ParameterException | InvalidScenario _) {
+            return false;
         }
     }
 

@@ -59,14 +59,18 @@ final class OrderedRuns implements Simulator {
         }
     }
 
+    /** The flags with which a file of an order is read. */
+    static ScenarioFlags flagsOf(ToWorker.Order order, ToWorker.File file) {
+        return ScenarioFlags.of(
+                Stream.concat(order.flags().stream(), file.flags().stream()).toList());
+    }
+
     private synchronized ScenarioFile read(ToWorker.Order order, int index) throws InvalidScenario {
         String key = order.id() + " " + index;
         ScenarioFile known = files.get(key);
         if (known == null) {
             ToWorker.File file = order.files().get(index);
-            known = ScenarioFlags.of(Stream.concat(order.flags().stream(), file.flags().stream())
-                            .toList())
-                    .parse(file.path(), file.text(), environment);
+            known = flagsOf(order, file).parse(file.path(), file.text(), environment);
             files.put(key, known);
         }
         return known;

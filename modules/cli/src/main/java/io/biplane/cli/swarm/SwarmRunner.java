@@ -159,8 +159,7 @@ final class SwarmRunner {
         FreshProcess process = new FreshProcess(() -> environment.interruption().isRequested()
                 || environment.nanos().getAsLong() - FreshProcess.SPARE_NANOS > until);
         List<String> arguments = changes.arguments();
-        return new Confirming(
-                asked, plan.order(), arguments, folder.path(), process, environment::tell);
+        return new Confirming(asked, plan.order(), arguments, folder.path(), process, environment);
     }
 
     /** @param isLate whether the budget has ended; of a search, the part of it that is for runs */
