@@ -84,6 +84,25 @@ class UserSqlTest {
     }
 
     @Test
+    void when_theLoadEndsInsideAScript_then_theScriptIsNotLeftHalfDone() throws Exception {
+        VariantResult result = run(ONE_NODE + """
+                setup: schema.sql
+                load: { app: { workload: sql, clients: 1, model: closed, scripts: { pair.sql: 1 } } }
+                expect: { always: [{ name: pair, sql: SELECT v FROM t ORDER BY v, rows: [1, 2] }] }
+                files:
+                  schema.sql: CREATE TABLE t (v INT)
+                  pair.sql: |
+                    INSERT INTO t VALUES (1);
+                    \\sleep 4
+                    INSERT INTO t VALUES (2);
+                """);
+        assertThat(result.findings().checks())
+                .filteredOn(check -> check.name().equals("sql(pair)"))
+                .map(CheckResult::outcome)
+                .containsExactly(Outcome.HELD);
+    }
+
+    @Test
     void when_aSetUpFileFails_then_theRunNamesItsLine() throws Exception {
         assertThat(notHeld(run(ONE_NODE + """
                         setup: schema.sql

@@ -381,7 +381,10 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     }
 
     private void goOn(Pending pending, Step.Statement next) {
-        if (phase == Phase.ENDED) {
+        // Breaking off a script that has committed a part would break invariants without any fault.
+        boolean isHalfDone =
+                next.script().filter(script -> !script.hadNoEffect(true)).isPresent();
+        if (phase == Phase.ENDED && !isHalfDone) {
             boolean neverBegan = pending.at() == next;
             over(pending, Ending.without(pending, pending.brokenOff(neverBegan), AT_THE_END));
             return;
