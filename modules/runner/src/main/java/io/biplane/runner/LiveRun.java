@@ -194,7 +194,8 @@ public final class LiveRun implements AutoCloseable {
 
     /** A load's metric in a window that has ended; empty if there was nothing to measure. */
     public OptionalDouble measure(Metric.OfLoad metric, Samples.Window window) {
-        return LoadMeasures.soFar(metric, loads(), window);
+        return LoadMeasures.soFar(
+                metric, scenario.load(metric.load()).orElseThrow(), loads(), window);
     }
 
     /** The same for a stream. */

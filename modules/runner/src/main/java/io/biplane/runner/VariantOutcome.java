@@ -538,6 +538,7 @@ final class VariantOutcome {
                         loads.samples(),
                         recorder::countBetween,
                         seen.streamMeasures(),
+                        recorder.rangesWithoutQuorum(),
                         new Windows(scenario, fired, warmUps, untilNanos))
                 .evaluate(scenario.thresholds()).stream()
                         .map(bound -> interrupted && bound.untilNanos() >= untilNanos

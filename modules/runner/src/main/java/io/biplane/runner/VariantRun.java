@@ -25,6 +25,7 @@ import io.biplane.runner.driven.Stop;
 import io.biplane.runner.expect.EarlyEnds;
 import io.biplane.runner.step.StepWatch;
 import io.biplane.runner.step.Waiting;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -366,6 +367,8 @@ final class VariantRun implements AutoCloseable {
                 world.clusters().machines().stream().map(SimNode::host).toList();
         // Lanes are for reports and causes, which a run without files has none of.
         private final boolean hasLanes = recording.isKept();
+        private final boolean needsQuorums = scenario.thresholds().stream()
+                .anyMatch(bound -> bound.metric() instanceof Metric.RangesWithoutQuorum);
         private long at;
         /** Whether it did not get as far as it was led. */
         private boolean isCutShort;
@@ -487,7 +490,7 @@ final class VariantRun implements AutoCloseable {
             }
             if (at % SECOND_NANOS == 0) {
                 world.sweep();
-                if (hasLanes) {
+                if (hasLanes || needsQuorums) {
                     recorder.lookAtQuorums(at, Availability.withoutQuorum(clusters()));
                 }
             }

@@ -109,7 +109,9 @@ class GoldenRunsCoverageTest {
                 Arrays.stream(LoadMetric.values()).map(LoadMetric::word),
                 (word, file) -> isHeldAndBroken(file, "[a-z]+(\\.[a-z]+)?\\." + word + " "));
         assertCovered(
-                "measure/", Stream.of("duration"), (word, file) -> isHeldAndBroken(file, word));
+                "measure/",
+                Stream.of("duration", Metric.RangesWithoutQuorum.WORD),
+                (word, file) -> isHeldAndBroken(file, word));
         assertCovered(
                 "measure/", Stream.of("count"), (word, file) -> isHeldAndBroken(file, "count\\("));
         assertCovered(
@@ -118,8 +120,8 @@ class GoldenRunsCoverageTest {
                 (word, file) -> Arrays.stream(StreamMetric.values())
                         .allMatch(metric -> isHeldAndBroken(file, "dr\\." + metric.word() + " ")));
         assertThat(Metric.class.getPermittedSubclasses())
-                .as("kinds of measures: of a load, of a stream, of events, of a step")
-                .hasSize(4);
+                .as("kinds of measures: of a load, of a stream, of events, of quorums, of a step")
+                .hasSize(5);
     }
 
     @Test

@@ -154,6 +154,7 @@ public final class BiplaneCommand implements Runnable {
 
     private static Map<String, Entry> commands() {
         Map<String, Entry> commands = new LinkedHashMap<>();
+        commands.put("init", new Entry(InitCommand.class, InitCommand::new));
         commands.put("run", new Entry(RunCommand.class, RunCommand::new));
         commands.put("demo", new Entry(DemoCommand.class, DemoCommand::new));
         commands.put("lesson", new Entry(LessonCommand.class, LessonCommand::new));

@@ -84,7 +84,7 @@ final class OutageDraw {
 
     private List<String> bounds() {
         List<LoadMetric> metrics = new ArrayList<>(List.of(LoadMetric.values()));
-        metrics.remove(LoadMetric.RETRIES);
+        metrics.removeAll(List.of(LoadMetric.RETRIES, LoadMetric.TIME_TO_RECOVER));
         List<String> bounds = new ArrayList<>();
         while (bounds.size() < BOUNDS_A_SCOPE) {
             LoadMetric metric = metrics.remove(random.nextInt(metrics.size()));

@@ -173,6 +173,7 @@ record Readings(Account account, Parts parts) {
             case P999 -> latency(response, 99.9);
             case MAX -> latency(response, 100);
             case SERVICE_P99 -> latency(service(own), 99);
+            case TIME_TO_RECOVER -> throw new IllegalArgumentException("no load has an slo");
             case RETRIES -> throw new IllegalArgumentException("a history does not show retries");
         };
     }

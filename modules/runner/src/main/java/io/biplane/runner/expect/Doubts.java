@@ -114,7 +114,7 @@ record Doubts(
         Samples worst = samples.withTimeouts(endNanos, load.timeoutNanos(), thinkNanos());
         OperationTotal total = worst.total(operation(), window);
         double atWorst =
-                LoadMeasures.value(metric.metric(), total, worst, window).orElseThrow();
+                LoadMeasures.value(load, metric.metric(), total, worst, window).orElseThrow();
         if (total.unanswered() > 0 && nanos >= load.timeoutNanos()) {
             return Optional.of("that is the timeout after which clients give up");
         }

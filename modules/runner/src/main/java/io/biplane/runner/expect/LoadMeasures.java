@@ -4,6 +4,7 @@ import io.biplane.runner.api.Measure;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.measure.Samples;
@@ -39,16 +40,16 @@ public final class LoadMeasures {
         Samples.Window whole = new Samples.Window(0, endNanos);
         List<Measure> measures = new ArrayList<>();
         for (Samples samples : loads) {
-            Samples.Window loaded =
-                    Windows.loadedIfAny(scenario.load(samples.load()).orElseThrow(), whole);
-            addAll(measures, samples, Optional.empty(), whole, loaded);
+            LoadSpec load = scenario.load(samples.load()).orElseThrow();
+            Samples.Window loaded = Windows.loadedIfAny(load, whole);
+            addAll(measures, load, samples, Optional.empty(), whole, loaded);
             samples.operations()
                     .forEach(operation ->
-                            addAll(measures, samples, Optional.of(operation), whole, loaded));
-            List<String> regions = scenario.load(samples.load()).orElseThrow().distinctRegions();
+                            addAll(measures, load, samples, Optional.of(operation), whole, loaded));
+            List<String> regions = load.distinctRegions();
             if (regions.size() > 1) {
-                regions.forEach(
-                        region -> addAll(measures, samples, Optional.of(region), whole, loaded));
+                regions.forEach(region ->
+                        addAll(measures, load, samples, Optional.of(region), whole, loaded));
             }
         }
         for (Coverage.Word word : Coverage.Word.values()) {
@@ -65,11 +66,13 @@ public final class LoadMeasures {
      * A metric of a load that is still running. An operation that has no answer yet is no error,
      * and counts for durations with the time that it has waited.
      */
-    public static OptionalDouble soFar(Metric.OfLoad metric, Loads loads, Samples.Window window) {
+    public static OptionalDouble soFar(
+            Metric.OfLoad metric, LoadSpec load, Loads loads, Samples.Window window) {
         Samples samples = metric.unit() == Metric.Unit.DURATION
                 ? loads.samplesWithWaiting(metric.load()).withWaitsFrom(window.fromNanos())
                 : loads.load(metric.load()).samples().withErrorsFrom(window.fromNanos());
         return value(
+                load,
                 metric.metric(),
                 samples.total(metric.operation().orElse(""), window),
                 samples,
@@ -78,16 +81,19 @@ public final class LoadMeasures {
 
     private static void addAll(
             List<Measure> measures,
+            LoadSpec load,
             Samples samples,
             Optional<String> operation,
             Samples.Window window,
             Samples.Window loaded) {
         OperationTotal total = samples.total(operation.orElse(""), window);
-        for (LoadMetric metric : LoadMetric.values()) {
+        // The time to recover runs from a step, so a whole run has none.
+        for (LoadMetric metric : EnumSet.complementOf(EnumSet.of(LoadMetric.TIME_TO_RECOVER))) {
             measures.add(new Measure(
                     new Metric.OfLoad(samples.load(), operation, metric).text(),
                     metric.unit(),
                     value(
+                            load,
                             metric,
                             total,
                             samples,
@@ -98,7 +104,11 @@ public final class LoadMeasures {
 
     /** A metric of what is summed up in {@code total}, for the same window. */
     static OptionalDouble value(
-            LoadMetric metric, OperationTotal total, Samples samples, Samples.Window window) {
+            LoadSpec load,
+            LoadMetric metric,
+            OperationTotal total,
+            Samples samples,
+            Samples.Window window) {
         long ended = total.ok() + total.errors();
         long timed = total.response().count();
         long nanos = window.untilNanos() - window.fromNanos();
@@ -126,8 +136,24 @@ public final class LoadMeasures {
                 long gapNanos = samples.longestGap(total.operation(), window).nanos();
                 yield some(ended + gapNanos, gapNanos);
             }
-            case AVAILABILITY -> some(ended, ended == 0 ? 0 : 100.0 * total.ok() / ended);
+            case AVAILABILITY -> {
+                long met = load.sloNanos()
+                        .map(slo -> new Slo(slo).met(samples, total.operation(), window))
+                        .orElse(total.ok());
+                yield some(ended, ended == 0 ? 0 : 100.0 * met / ended);
+            }
+            case TIME_TO_RECOVER ->
+                recovery(load, samples, total.operation(), window).stream()
+                        .mapToDouble(Slo.Recovery::nanos)
+                        .findFirst();
         };
+    }
+
+    /** From the start of a window; empty if the load has no objective or had nothing due. */
+    static Optional<Slo.Recovery> recovery(
+            LoadSpec load, Samples samples, String operation, Samples.Window window) {
+        return load.sloNanos()
+                .flatMap(slo -> new Slo(slo).recovery(samples, operation, window.fromNanos()));
     }
 
     private static OptionalDouble some(long data, double value) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 
 /** Measures each threshold of a scenario in each window its scope means. */
 public final class ThresholdEvaluator {
@@ -40,6 +41,7 @@ public final class ThresholdEvaluator {
     private final List<Samples> loads;
     private final EventCounts events;
     private final StreamMeasures streams;
+    private final SortedMap<Long, Integer> rangesWithoutQuorum;
 
     private final long endNanos;
 
@@ -49,14 +51,20 @@ public final class ThresholdEvaluator {
         long between(String kind, long fromNanos, long untilNanos);
     }
 
-    /** Over one run. */
+    /**
+     * Over one run.
+     *
+     * @param rangesWithoutQuorum by the time of each sample
+     */
     public ThresholdEvaluator(
             Scenario scenario,
             List<StepOutcome> steps,
             List<Samples> loads,
             EventCounts events,
             StreamMeasures streams,
+            SortedMap<Long, Integer> rangesWithoutQuorum,
             Windows windows) {
+        this.rangesWithoutQuorum = rangesWithoutQuorum;
         this.streams = streams;
         this.scenario = scenario;
         this.windows = windows;
@@ -250,6 +258,17 @@ public final class ThresholdEvaluator {
         if (threshold.metric() instanceof Metric.OfStream metric) {
             return streams.doubt(metric, named.window());
         }
+        if (threshold.metric() instanceof Metric.OfLoad metric
+                && metric.metric() == LoadMetric.TIME_TO_RECOVER) {
+            return samplesOf(metric, threshold, named.window())
+                    .flatMap(samples -> LoadMeasures.recovery(
+                            scenario.load(metric.load()).orElseThrow(),
+                            samples,
+                            metric.operation().orElse(""),
+                            named.window()))
+                    .filter(recovery -> !recovery.isFinal())
+                    .map(_ -> "the load still missed its slo when it ended");
+        }
         return cutShort(threshold, named)
                 .or(() -> doubts(threshold, named.window())
                         .filter(doubts -> value > 0 && compared.isPresent())
@@ -290,7 +309,9 @@ public final class ThresholdEvaluator {
         if (window.fromNanos() < window.untilNanos()) {
             return threshold.metric() instanceof Metric.OfStream metric
                     ? StreamMeasures.whyUnmeasured(metric)
-                    : "no operations";
+                    : threshold.metric() instanceof Metric.RangesWithoutQuorum
+                            ? "no sample falls into this time; one is taken each second"
+                            : "no operations";
         }
         return threshold.scope().window() instanceof Scope.Before
                 ? IN_WARM_UP
@@ -303,10 +324,11 @@ public final class ThresholdEvaluator {
                 || !OF_ERRORS.contains(metric.metric())) {
             return false;
         }
-        long timeoutNanos = scenario.load(metric.load()).orElseThrow().timeoutNanos();
+        LoadSpec load = scenario.load(metric.load()).orElseThrow();
         return samplesOf(metric, threshold, window)
-                .map(all -> all.withoutCutOff(endNanos, timeoutNanos))
+                .map(all -> all.withoutCutOff(endNanos, load.timeoutNanos()))
                 .filter(rest -> LoadMeasures.value(
+                                load,
                                 metric.metric(),
                                 rest.total(metric.operation().orElse(""), window),
                                 rest,
@@ -409,6 +431,14 @@ public final class ThresholdEvaluator {
             return OptionalDouble.of(events.between(
                     counted.stateChange(), window.fromNanos() + late, window.untilNanos() + late));
         }
+        if (metric instanceof Metric.RangesWithoutQuorum) {
+            return rangesWithoutQuorum
+                    .subMap(window.fromNanos(), window.untilNanos())
+                    .values()
+                    .stream()
+                    .mapToDouble(Integer::doubleValue)
+                    .max();
+        }
         if (metric instanceof Metric.OfStream ofStream) {
             return streams.value(ofStream, window);
         }
@@ -426,6 +456,7 @@ public final class ThresholdEvaluator {
         }
         boolean isRate = ofLoad.metric() == LoadMetric.THROUGHPUT;
         return LoadMeasures.value(
+                scenario.load(ofLoad.load()).orElseThrow(),
                 ofLoad.metric(),
                 samples.get().total(ofLoad.operation().orElse(""), window),
                 samples.get(),

@@ -111,7 +111,8 @@ public final class UnansweredLoads {
             case AVAILABILITY -> !comparison.holds(100, bound.limit());
             case OPERATIONS -> isNothing(bound, 1);
             case THROUGHPUT -> isNothing(bound, Double.MIN_VALUE);
-            case MEAN, P50, P90, P95, P99, P999, MAX, SERVICE_P99, RETRIES -> false;
+            case MEAN, P50, P90, P95, P99, P999, MAX, SERVICE_P99, RETRIES, TIME_TO_RECOVER ->
+                false;
         };
     }
 

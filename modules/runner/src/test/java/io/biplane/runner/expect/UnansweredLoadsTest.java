@@ -48,6 +48,7 @@ class UnansweredLoadsTest {
                 1,
                 new Arrivals(Arrivals.Model.OPEN, 10, 0, HORIZON, 0, List.of()),
                 SECOND,
+                Optional.empty(),
                 true,
                 MARK);
     }

@@ -34,7 +34,13 @@ public enum LoadMetric {
     UNAVAILABLE(
             Metric.Unit.DURATION,
             "longest time from an operation that fails or waits until the next success on the same range"),
-    AVAILABILITY(Metric.Unit.PERCENT, "share of operations that ended ok");
+    AVAILABILITY(
+            Metric.Unit.PERCENT,
+            "share of operations that ended ok, and within the load's 'slo' if it has one"),
+    TIME_TO_RECOVER(
+            Metric.Unit.DURATION,
+            "under 'during' or 'after' a step: time from the start of that scope until every later"
+                    + " second of the run meets the load's 'slo', with 99% of the operations due in it");
 
     private final Metric.Unit unit;
     private final String summary;

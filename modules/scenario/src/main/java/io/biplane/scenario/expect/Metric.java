@@ -69,6 +69,21 @@ public sealed interface Metric {
         }
     }
 
+    /** The most ranges that had no quorum at the same time: {@code ranges_without_quorum}. */
+    record RangesWithoutQuorum() implements Metric {
+        public static final String WORD = "ranges_without_quorum";
+
+        @Override
+        public String text() {
+            return WORD;
+        }
+
+        @Override
+        public Unit unit() {
+            return Unit.COUNT;
+        }
+    }
+
     /**
      * How long the scope's step took from firing to complete: {@code duration}; only with
      * {@code during}.

@@ -135,7 +135,12 @@ final class LessonBinder {
     }
 
     private Value metric(Metric metric, SourcePosition position) {
-        if (metric instanceof Metric.OfLoad ofLoad) {
+        if (metric instanceof Metric.RangesWithoutQuorum) {
+            context.report(
+                    position,
+                    Problem.Kind.MEANING,
+                    "a lesson cannot measure '" + metric.text() + "'");
+        } else if (metric instanceof Metric.OfLoad ofLoad) {
             List<String> loads = scenario.loads().stream().map(LoadSpec::name).toList();
             checkName("load", ofLoad.load(), loads, position);
         } else if (metric instanceof Metric.OfStream ofStream) {

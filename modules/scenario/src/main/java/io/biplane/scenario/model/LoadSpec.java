@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param clients connections; client names are {@code <load>-1} and up
  * @param arrivals when operations are due
  * @param timeoutNanos after which a client gives an operation up as unknown
+ * @param sloNanos the latency objective
  * @param hasDefaultChecks whether it gets its workload's safety checks if no check names it
  * @param position of the name
  */
@@ -27,6 +28,7 @@ public record LoadSpec(
         int clients,
         Arrivals arrivals,
         long timeoutNanos,
+        Optional<Long> sloNanos,
         boolean hasDefaultChecks,
         SourcePosition position) {
     public LoadSpec {

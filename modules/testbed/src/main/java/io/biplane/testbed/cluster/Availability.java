@@ -10,6 +10,7 @@ import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kvserver.change.NodeState;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +37,7 @@ public final class Availability {
             SimCluster cluster, BiPredicate<String, String> alsoCuts) {
         List<SimNode> nodes = members(cluster);
         List<SimNode> up = nodes.stream().filter(Availability::isUp).toList();
-        Network network = cluster.simulation().network();
-        List<ActiveRule> rules = network.rules();
-        BiPredicate<String, String> cuts = alsoCuts.or(
-                        (from, to) -> rules.stream().anyMatch(rule -> rule.cuts(from, to)))
-                .or((from, to) -> !rules.isEmpty()
-                        && network.endpoint(from).cannotDial(network.endpoint(to)));
+        BiPredicate<String, String> cuts = alsoCuts.or(cuts(cluster));
         Set<String> unavailable = new TreeSet<>();
         nodes.stream().map(SimNode::name).forEach(unavailable::add);
         for (SimNode node : up) {
@@ -100,25 +96,52 @@ public final class Availability {
         return states;
     }
 
-    /** Full names of the ranges that have no majority of voters on live nodes. */
+    /**
+     * Full names of the ranges of which no voter reaches a majority of working voters. Node
+     * liveness is not consulted: without its own quorum it shows every node as dead, while most
+     * ranges work.
+     */
     public static Set<String> withoutQuorum(SimClusters clusters) {
         Set<String> ranges = new TreeSet<>();
         for (SimCluster cluster : clusters.all()) {
-            List<NodeId> live = cluster.status().stream()
-                    .filter(NodeStatus::isLive)
-                    .flatMap(status -> cluster.node(status.name()).id().stream())
-                    .toList();
+            BiPredicate<String, String> cuts = cuts(cluster);
+            Map<List<NodeId>, Boolean> hasQuorum = new LinkedHashMap<>();
             for (RangeDescriptor range : cluster.ranges()) {
                 List<NodeId> voters = range.replicas().stream()
                         .filter(ReplicaDescriptor::isVoter)
                         .map(ReplicaDescriptor::node)
                         .toList();
-                if (2 * voters.stream().filter(live::contains).count() <= voters.size()) {
+                if (!hasQuorum.computeIfAbsent(voters, _ -> hasQuorum(cluster, voters, cuts))) {
                     ranges.add(cluster.fullName(range.id().toString()));
                 }
             }
         }
         return ranges;
+    }
+
+    private static boolean hasQuorum(
+            SimCluster cluster, List<NodeId> voters, BiPredicate<String, String> cuts) {
+        List<String> working = voters.stream()
+                .flatMap(voter -> cluster.nodeOf(voter).stream())
+                .filter(node -> answers(node) && !node.host().disk().isStalled())
+                .map(SimNode::name)
+                .toList();
+        return working.stream()
+                .anyMatch(one -> 2
+                                * working.stream()
+                                        .filter(other -> one.equals(other)
+                                                || !cuts.test(one, other) && !cuts.test(other, one))
+                                        .count()
+                        > voters.size());
+    }
+
+    /** Whether nothing passes from one machine to another. */
+    private static BiPredicate<String, String> cuts(SimCluster cluster) {
+        Network network = cluster.simulation().network();
+        List<ActiveRule> rules = network.rules();
+        return (from, to) -> !rules.isEmpty()
+                && (rules.stream().anyMatch(rule -> rule.cuts(from, to))
+                        || network.endpoint(from).cannotDial(network.endpoint(to)));
     }
 
     /** Whether a node has come up, and does not stand still. */

@@ -580,12 +580,20 @@ public final class Samples {
 
     /** Visits every sample, in order of completion. */
     public void forEach(Visitor visitor) {
+        forEach("", new Window(Long.MIN_VALUE, Long.MAX_VALUE), visitor);
+    }
+
+    /** Visits the samples of an operation that count in a window; an empty name means all. */
+    public void forEach(String operation, Window window, Visitor visitor) {
+        IntPredicate wanted = wanted(operation);
         for (int i = 0; i < count; i++) {
-            visitor.visit(
-                    operations.get(kinds[i] / OUTCOMES.length),
-                    dueAtNanos[i],
-                    doneAtNanos[i],
-                    outcome(i));
+            if (wanted.test(i) && isIn(window, i)) {
+                visitor.visit(
+                        operations.get(kinds[i] / OUTCOMES.length),
+                        dueAtNanos[i],
+                        doneAtNanos[i],
+                        outcome(i));
+            }
         }
     }
 

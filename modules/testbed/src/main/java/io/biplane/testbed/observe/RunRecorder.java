@@ -22,12 +22,14 @@ import io.biplane.testbed.result.MachineUse;
 import io.biplane.testbed.result.Series;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -61,6 +63,7 @@ public final class RunRecorder implements TraceListener {
     private final LeaseLanes leases = new LeaseLanes();
     private final LaneRecorder leaders = new LaneRecorder(Lane.Kind.LEADER);
     private final LaneRecorder quorums = new LaneRecorder(Lane.Kind.QUORUM);
+    private final SortedMap<Long, Integer> rangesWithoutQuorum = new TreeMap<>();
     private final LaneRecorder nodes = new LaneRecorder(Lane.Kind.NODE);
     private final MachineLanes machines;
     private final DescriptorLeaseLanes descriptors;
@@ -255,8 +258,14 @@ public final class RunRecorder implements TraceListener {
         return leases.stirredAtNanos();
     }
 
+    /** How many ranges had no quorum, by the time of each look. */
+    public SortedMap<Long, Integer> rangesWithoutQuorum() {
+        return Collections.unmodifiableSortedMap(rangesWithoutQuorum);
+    }
+
     /** Notes which ranges have no quorum; to be called once a second, since zero. */
     public void lookAtQuorums(long atNanos, Set<String> lost) {
+        rangesWithoutQuorum.put(atNanos, lost.size());
         quorums.endAllBut(lost, atNanos);
         lost.forEach(range -> quorums.begin(range, "LOST", "", atNanos));
     }

@@ -23,8 +23,8 @@ public record Lane(Kind kind, String subject, List<Segment> segments) {
         /** Leader of a range's Raft group; detail is the term. */
         LEADER,
         /**
-         * A range of which half the voters or more are not live: LOST. Sampled once a second; a
-         * range that always had a quorum has no lane.
+         * A range of which no majority of voters is up and connected: LOST. Sampled once a second;
+         * a range that always had a quorum has no lane.
          */
         QUORUM,
         /**

@@ -4,6 +4,7 @@ import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.Expectations;
+import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
@@ -316,6 +317,10 @@ final class ExpectBinder {
             return true;
         }
         Optional<LoadSpec> load = known.checkLoad(ofLoad.load(), position);
+        if (ofLoad.metric() == LoadMetric.TIME_TO_RECOVER
+                && !checkRecovery(load, scope, position)) {
+            return false;
+        }
         if (load.isPresent() && ofLoad.operation().isPresent() && isOfThisVariant(scope)) {
             WorkloadSpec workload = load.get().workload();
             List<String> operations = ClientRegions.withRegions(load.get(), workload.operations());
@@ -327,6 +332,25 @@ final class ExpectBinder {
                                 + Suggestion.hint(operation, operations));
                 return false;
             }
+        }
+        return true;
+    }
+
+    private boolean checkRecovery(Optional<LoadSpec> load, Scope scope, SourcePosition position) {
+        if (!(scope.window() instanceof Scope.During || scope.window() instanceof Scope.After)) {
+            report(
+                    position,
+                    "'time_to_recover' runs from a step: write it under 'during <step>'"
+                            + " for the time from its start, or under 'after <step>' for the time from its end");
+            return false;
+        }
+        if (isOfThisVariant(scope)
+                && load.filter(one -> one.sloNanos().isEmpty()).isPresent()) {
+            report(
+                    position,
+                    "'time_to_recover' needs a latency objective: give load '"
+                            + load.get().name() + "' the key slo, such as slo: 500ms");
+            return false;
         }
         return true;
     }
@@ -376,6 +400,17 @@ final class ExpectBinder {
     private Optional<Bound> bound(Metric metric, BoundText text, SourcePosition position) {
         if (text.unit().isEmpty() && metric instanceof Metric.StepDuration) {
             report(position, "a step has no duration before it fires: write it like < 5s");
+            return Optional.empty();
+        }
+        if (text.unit().isEmpty()
+                && (metric instanceof Metric.RangesWithoutQuorum
+                        || metric instanceof Metric.OfLoad ofLoad
+                                && ofLoad.metric() == LoadMetric.TIME_TO_RECOVER)) {
+            report(
+                    position,
+                    "'" + metric.text()
+                            + "' cannot be compared with the time before: write it like "
+                            + example(metric.unit()));
             return Optional.empty();
         }
         if (text.unit().isEmpty()) {

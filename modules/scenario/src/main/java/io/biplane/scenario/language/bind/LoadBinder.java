@@ -60,6 +60,7 @@ final class LoadBinder {
                 fields.value(LoadKeys.CLIENTS),
                 arrivals(fields, until),
                 fields.value(LoadKeys.TIMEOUT),
+                fields.optional(LoadKeys.SLO),
                 fields.value(LoadKeys.DEFAULT_CHECKS),
                 entry.position()));
     }

@@ -86,6 +86,11 @@ public final class LoadKeys {
             "Time over which the rate rises linearly from zero. In the closed model"
                     + " without a rate, the clients start one after another over this time."
                     + " Measurements include the ramp.");
+    public static final SchemaKey<Long> SLO = optional(
+            "slo",
+            Quantities.DURATION,
+            "Latency objective. 'availability' counts slower operations as failed, and"
+                    + " 'time_to_recover' needs it.");
     public static final SchemaKey<Long> TIMEOUT = defaulted(
             "timeout",
             Quantities.DURATION,
@@ -120,7 +125,7 @@ public final class LoadKeys {
         List<SchemaKey<?>> keys = new ArrayList<>(
                 List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, REGION, REGIONS, CLIENTS, MODEL, RATE));
         keys.addAll(WorkloadKeys.ALL);
-        keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT, DEFAULT_CHECKS));
+        keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT, SLO, DEFAULT_CHECKS));
         return keys.toArray(SchemaKey<?>[]::new);
     }
 }

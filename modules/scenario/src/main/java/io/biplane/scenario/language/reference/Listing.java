@@ -3,6 +3,7 @@ package io.biplane.scenario.language.reference;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.expect.LoadMetric;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.StreamMetric;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
@@ -84,6 +85,10 @@ public final class Listing {
             rows.add(new Row("<stream>." + metric.word(), metric.summary()));
         }
         rows.add(new Row("duration", "how long the step of 'during <step>' took"));
+        rows.add(new Row(
+                Metric.RangesWithoutQuorum.WORD,
+                "the most ranges at one time of which no majority of voters is up and connected;"
+                        + " sampled each second, system ranges included"));
         rows.add(new Row("count(<kind>)", "state changes of a kind, as count(kv.redirect)"));
         return rows;
     }

@@ -41,7 +41,8 @@ public final class Measures {
             Names.NAME + "\\.(" + String.join("|", STREAM_METRICS.keySet()) + ")";
     private static final String METRIC_PATTERN = Names.NAME + "(\\.[a-z0-9_-]+){0,2}\\.("
             + String.join("|", LOAD_METRICS.keySet()) + ")"
-            + "|" + OF_STREAM + "|duration|" + COUNT + "|" + String.join("|", COVERAGE.keySet());
+            + "|" + OF_STREAM + "|duration|" + Metric.RangesWithoutQuorum.WORD + "|" + COUNT + "|"
+            + String.join("|", COVERAGE.keySet());
 
     private static final String BOUND_PATTERN =
             "((<=|>=|<|>|=|at least|at most|less than|more than|exactly) ?)?("
@@ -163,6 +164,9 @@ public final class Measures {
     private static Metric metric(String text) throws BadValue {
         if (text.equals("duration")) {
             return new Metric.StepDuration();
+        }
+        if (text.equals(Metric.RangesWithoutQuorum.WORD)) {
+            return new Metric.RangesWithoutQuorum();
         }
         if (COVERAGE.containsKey(text)) {
             return new Metric.OfEvents(text, COVERAGE.get(text).stateChange());
