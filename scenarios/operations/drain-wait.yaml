@@ -17,12 +17,12 @@ network: { clients: 20ms }
 balancer: { check_interval: 2s, redispatch: false }
 
 load:
-  kv: { workload: kv, clients: 12, rate: 60/s, read_percent: 95 }
+  kv: { workload: kv, clients: 12, rate: 150/s, read_percent: 95 }
 
 timeline:
   - { at: 1s, id: drain-n3, drain: n3 }
 
-horizon: 12s
+horizon: 14s
 
 expect:
   sometimes: [drained]
