@@ -88,6 +88,7 @@ final class ScenarioDraw {
                     || key == ScenarioKeys.STREAMS
                     || key == SqlKeys.SET_UP
                     || key == SqlKeys.FILES
+                    || key == ScenarioKeys.VARIANTS
                     || omits && Fuzzing.SCOPES.contains(wanted);
             if (!isThere && !isBarred && random.chance(0.15)) {
                 entries.add(entry(key.name(), value(key.shape())));

@@ -3,7 +3,7 @@ package io.biplane.scenario.script;
 import java.util.List;
 
 /** An expression of {@code \set} or {@code \if}. Its values are those of {@link Values}. */
-sealed interface Expression {
+interface Expression {
     /** @throws ScriptError if an operand has the wrong type or is out of range */
     Object evaluate(Scope scope);
 
