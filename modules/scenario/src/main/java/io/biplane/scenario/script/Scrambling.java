@@ -16,7 +16,7 @@ final class Scrambling {
     static long murmur2(long value, long seed) {
         long block = value * MURMUR_MULTIPLIER;
         block = (block ^ (block >>> MURMUR_SHIFT)) * MURMUR_MULTIPLIER;
-        long hash = (seed ^ (Long.BYTES * MURMUR_MULTIPLIER) ^ block) * MURMUR_MULTIPLIER;
+        long hash = (seed ^ (MURMUR_MULTIPLIER << 3) ^ block) * MURMUR_MULTIPLIER;
         hash = (hash ^ (hash >>> MURMUR_SHIFT)) * MURMUR_MULTIPLIER;
         return hash ^ (hash >>> MURMUR_SHIFT);
     }
