@@ -31,6 +31,9 @@ class SealedTypesTest {
 
     static {
         OTHERWISE.put(
+                "io.biplane.scenario.script.Execution$End",
+                "has no fields; the compiler checks the switch that handles it");
+        OTHERWISE.put(
                 "io.biplane.node.drain.DrainOutcome$TimedOut",
                 "told to the user as it prints itself");
         OTHERWISE.put(

@@ -82,7 +82,7 @@ record ScriptTry(
             case Execution.Sleep(long nanos, Execution then) ->
                 sleep(Math.max(1_000, nanos), step(then.advance()));
             case Execution.Fail(String error) -> fail(error);
-            case Execution.End() ->
+            case Execution.End _ ->
                 transaction == Transaction.NONE
                         ? new Step.Result(null)
                         : fail("25001 the script ended inside a transaction; add COMMIT");
