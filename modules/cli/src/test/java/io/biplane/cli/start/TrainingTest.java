@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.cli.Session;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
 
 /**
- * The scenario that the launcher's build runs once: with a mistake in it there would be no AOT
- * cache, and nobody would be told.
+ * The scenario from which the launcher makes the AOT cache. Nobody sees its verdict there, and a
+ * step that does not happen leaves its classes out of the cache.
  */
 class TrainingTest {
     @Test
-    void when_theTrainingScenarioIsRead_then_itHasNoMistake() {
-        Session session = new Session();
-        assertThat(session.run("lint", "src/main/start/training.yaml"))
+    void when_theTrainingScenarioRuns_then_itPasses(@TempDir Path store) {
+        Session session = new Session().with("BIPLANE_OUT", store.toString());
+        assertThat(session.run("run", "src/main/start/training.yaml"))
                 .as(session.err() + session.out())
                 .isZero();
     }
