@@ -30,7 +30,7 @@ make_cache() (
     printf '%s\n' "$lib" >"$folder/lib"
     prune
     work=$folder/work
-    set -- "$@" "$java" "@$start/jvm.args" "@$start/short.args" "@$start/heap.args" -XX:+UseSerialGC
+    set -- "$@" "$java" "@$start/jvm.args" "@$start/cache.args" "@$start/short.args" "@$start/heap.args" -XX:+UseSerialGC
     mkdir "$work"
     HOME=$work BIPLANE_OUT=$work/store "$@" -XX:AOTMode=record "-XX:AOTConfiguration=$work/recorded" \
         -Dbiplane.program=io.biplane.cli.Training -jar "$jar" run "$start/training.yaml" --color never &&

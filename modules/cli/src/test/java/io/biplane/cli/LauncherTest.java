@@ -15,6 +15,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /**
@@ -76,12 +78,16 @@ class LauncherTest {
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
     }
 
-    private List<String> launch(int code, String... arguments) throws Exception {
+    private ProcessBuilder launcher(String... arguments) {
         ProcessBuilder builder = new ProcessBuilder("sh", script.toString());
         builder.command().addAll(List.of(arguments));
         builder.environment().clear();
         builder.environment().putAll(environment);
-        Process process = builder.redirectErrorStream(true).start();
+        return builder;
+    }
+
+    private List<String> launch(int code, String... arguments) throws Exception {
+        Process process = launcher(arguments).redirectErrorStream(true).start();
         List<String> lines = process.inputReader().lines().toList();
         assertThat(process.waitFor()).as("%s", lines).isEqualTo(code);
         return lines;
@@ -124,6 +130,8 @@ class LauncherTest {
         "BIPLANE_JAVA_OPTS, -XX:MaxRAMPercentage=80, -Xm",
         "JDK_JAVA_OPTIONS, -Xmx512m, -Xm",
         "_JAVA_OPTIONS, -Dx=y -Xms4g, -Xm",
+        "BIPLANE_JAVA_OPTS, -Xmn1g -Xmx4g, -XX:AOTCache",
+        "JAVA_TOOL_OPTIONS, -Xms8m, -XX:AOTCache",
         "BIPLANE_JAVA_OPTS, -Xshare:off, -XX:AOTCache"
     })
     void when_theUserGivesAnOption_then_theLauncherLeavesOutWhatConflicts(
@@ -132,6 +140,49 @@ class LauncherTest {
         assertThat(launch(0, "swarm")).anyMatch(flag -> flag.startsWith(conflicting));
         environment.put(variable, options);
         assertThat(launch(0, "swarm")).noneMatch(flag -> flag.startsWith(conflicting));
+    }
+
+    @Test
+    void when_theUsersOptionsAreInAFile_then_theLauncherLeavesOutWhatConflicts() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("my.args"), "# -Xshare:off\n-Xmx1g\n-XX:+UseG1GC\n");
+        environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
+        environment.put("BIPLANE_JAVA_OPTS", "@" + file);
+        assertThat(launch(0, "swarm"))
+                .doesNotContain("-XX:+UseSerialGC", "-Xms2g")
+                .anyMatch(flag -> flag.startsWith(CACHE));
+    }
+
+    @Test
+    void when_theCacheIsUsed_then_theInitialHeapHasRoomForIt() throws Exception {
+        environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
+        assertThat(launch(0, "run")).contains("-XX:MinHeapSize=24m");
+        environment.put("BIPLANE_JAVA_OPTS", "-Xmx300m");
+        assertThat(launch(0, "run")).contains("-XX:MinHeapSize=24m");
+    }
+
+    /** Exit code 1 with text on standard output would mean a failed check. Runs the real Java. */
+    @ParameterizedTest
+    @CsvSource({
+        "-Xms2g -Xmx1g, Initial heap size set to a larger value",
+        "-Xmx64m -Xmn128m, [warning]"
+    })
+    void when_javaWarnsOrDoesNotStart_then_standardOutputIsEmpty(String options, String message)
+            throws Exception {
+        // The jar has a manifest and no classes, so Java ends right after its start.
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Main-Class", "Absent");
+        new JarOutputStream(Files.newOutputStream(root.resolve(JAR)), manifest).close();
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("BIPLANE_JAVA_OPTS", options);
+        Path errors = folder.resolve("errors");
+
+        Process process = launcher("run").redirectError(errors.toFile()).start();
+
+        assertThat(process.inputReader().lines()).isEmpty();
+        assertThat(process.waitFor()).isOne();
+        assertThat(errors).content().contains(message);
     }
 
     @Test
