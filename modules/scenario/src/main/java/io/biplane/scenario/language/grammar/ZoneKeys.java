@@ -68,18 +68,19 @@ public final class ZoneKeys {
 
     private static ScalarType<String> quoted(ZoneField field, String example) {
         return ScalarType.text(
-                "zone-" + field.toString().replace('_', '-'),
-                "a text in quotes such as \"" + example + "\"",
-                example,
-                ".*",
-                (text, position) -> {
-                    try {
-                        return field.canonical(text);
-                    } catch (IllegalArgumentException malformed) {
-                        throw BadValue.meaning(
-                                String.valueOf(malformed.getMessage()),
-                                "write it as " + field.example());
-                    }
-                });
+                        "zone-" + field.toString().replace('_', '-'),
+                        "a text in quotes such as \"" + example + "\"",
+                        example,
+                        ".*",
+                        (text, position) -> {
+                            try {
+                                return field.canonical(text);
+                            } catch (IllegalArgumentException malformed) {
+                                throw BadValue.meaning(
+                                        String.valueOf(malformed.getMessage()),
+                                        "write it as " + field.example());
+                            }
+                        })
+                .withSchema(Names.TEXT.schema());
     }
 }
