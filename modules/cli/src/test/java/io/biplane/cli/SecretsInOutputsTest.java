@@ -61,6 +61,27 @@ class SecretsInOutputsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE USER u PASSWORD\n  'hush' VALID UNTL 'x'",
+                "CREATE USER u PASSWORD\n  \"hush\"",
+                "CREATE USER u PASSWORD hush-hush",
+                "CREATE USER u PASSWORD $$hush$$",
+                "CREATE USER u PASWORD 'hush'",
+                "CREATE USER u PASSWORD 'hush;\nCREATE USER v PASSWORD 'hush';",
+                "\\set password 'hush'"
+            })
+    void when_aSqlFileHasAMistake_then_theMessageQuotesItsLineWithoutTheSecret(String sql)
+            throws Exception {
+        Files.writeString(folder.resolve("users.sql"), sql);
+
+        assertThat(session.run("lint", scenario("  - { at: 1s, kill: n1 }\nsetup: users.sql\n")))
+                .isEqualTo(4);
+
+        assertThat(session.err()).contains("users.sql:").doesNotContain("hush");
+    }
+
     private static boolean hasSecret(Path file) {
         return contentOf(file.toFile(), ISO_8859_1).contains("hush");
     }

@@ -2,7 +2,9 @@ package io.biplane.scenario.script;
 
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.sql.parse.Secrets;
 
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -13,6 +15,8 @@ import java.util.Optional;
  *     contains it
  */
 public record SqlFile(String name, String text, SourcePosition position) {
+    private static final int CONTEXT_CHARS = 80;
+
     private SourcePosition at(int offset) {
         int start = text.lastIndexOf('\n', offset - 1) + 1;
         int end = text.indexOf('\n', offset);
@@ -20,7 +24,17 @@ public record SqlFile(String name, String text, SourcePosition position) {
                 position.file(),
                 line(offset),
                 text.codePointCount(start, offset) + 1,
-                text.substring(start, end < 0 ? text.length() : end));
+                withoutLiterals(start, end < 0 ? text.length() : end));
+    }
+
+    /** A line as it may be shown. The word before it may announce a password. */
+    private String withoutLiterals(int start, int end) {
+        String before = text.substring(Math.max(0, start - CONTEXT_CHARS), start);
+        String context = before.strip().toUpperCase(Locale.ROOT).endsWith("PASSWORD")
+                ? "ALTER USER u PASSWORD "
+                : "";
+        return Secrets.overwriteLiterals(context + text.substring(start, end))
+                .substring(context.length());
     }
 
     /** Such as {@code pay.sql:4}; the same wherever the run is repeated. */

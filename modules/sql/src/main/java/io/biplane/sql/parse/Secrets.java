@@ -77,6 +77,20 @@ public final class Secrets {
     }
 
     /**
+     * For a line of a SQL file, which may be any part of a statement: hides every literal, and all
+     * that follows a malformed password. The columns stay.
+     */
+    public static String overwriteLiterals(String line) {
+        String hidden = UnparsedLiterals.hide(line, length -> length);
+        int malformed = PasswordLiterals.replace(hidden, password -> password)
+                .sql()
+                .indexOf(PasswordLiterals.MALFORMED);
+        return malformed < 0 || malformed > hidden.length()
+                ? hidden
+                : hidden.substring(0, malformed) + "*".repeat(hidden.length() - malformed);
+    }
+
+    /**
      * A script that runs as the original would, for a recording. A statement that does not parse
      * still fails, and URIs in a user's data stay.
      *

@@ -113,7 +113,7 @@ final class UnparsedLiterals {
     }
 
     /** @param length maps the length of what is hidden to that of its mask */
-    private static String hide(String sql, IntUnaryOperator length) {
+    static String hide(String sql, IntUnaryOperator length) {
         CharStream text = CharStreams.fromString(sql);
         BiplaneSqlLexer lexer = new BiplaneSqlLexer(text);
         lexer.removeErrorListeners();
