@@ -3,14 +3,26 @@ package io.biplane.scenario.script;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Chooses and orders the files of a folder of migrations, by the usual tools' file names. */
 public final class Migrations {
-    /** Flyway's {@code U2__x.sql}, golang-migrate's {@code 2_x.down.sql}, Diesel's down.sql. */
-    private static final Pattern UNDO =
-            Pattern.compile("(^|/)U[0-9._]+__|(?i:(^|[/._])down\\.sql$)");
+    /**
+     * Flyway's {@code U2__x.sql}, golang-migrate's {@code 2_x.down.sql}, Diesel's down.sql,
+     * Postgrator's {@code 2.undo.sql} and yoyo's {@code 2_x.rollback.sql}.
+     */
+    private static final Pattern UNDO = Pattern.compile(
+            "(^|/)U[0-9._]+__|(?i:(^|[/.])down\\.sql$|\\.(undo|rollback)\\.[^/]*$)");
+
+    /** Undoes a migration if one has the same number or name; else "down" is just a word. */
+    private static final Pattern DOWN = Pattern.compile("(?i)[_-]down\\.sql$");
+
+    private static final Pattern NUMBERED =
+            Pattern.compile("((?:.*/)?[Vv]?[0-9]+(?:[._-][0-9]+)*)[^/]*");
 
     private static final Pattern VERSION = Pattern.compile("[Vv]?([0-9]+(?:[._/][Vv]?[0-9]+)*)");
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
@@ -19,7 +31,7 @@ public final class Migrations {
     private Migrations() {}
 
     /** @param path within the folder */
-    public static boolean isMigration(String path) {
+    private static boolean isMigration(String path) {
         return path.matches("(?i).*\\.sql")
                 && !("/" + path).contains("/.")
                 && !UNDO.matcher(path).find();
@@ -27,12 +39,25 @@ public final class Migrations {
 
     /** By version, so that V2 precedes V10; then those without one, such as {@code R__x.sql}. */
     public static List<String> inOrder(Collection<String> paths) {
-        return paths.stream()
-                .filter(Migrations::isMigration)
+        List<String> all = paths.stream().filter(Migrations::isMigration).toList();
+        Set<String> ups = all.stream()
+                .filter(DOWN.asPredicate().negate())
+                .map(Migrations::stem)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return all.stream()
+                .filter(path -> !(DOWN.matcher(path).find() && ups.contains(stem(path))))
                 .sorted(Comparator.comparing(Migrations::version)
                         .thenComparing(Migrations::padded)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
+    }
+
+    /** What both directions of a migration have in common. */
+    private static String stem(String path) {
+        Matcher numbered = NUMBERED.matcher(path);
+        return numbered.matches()
+                ? numbered.group(1)
+                : path.replaceFirst("(?i)([_-](up|down))?\\.sql$", "");
     }
 
     private static String version(String path) {

@@ -14,17 +14,22 @@ public final class SqlScanner {
     private static final Pattern DOWN_SECTION =
             Pattern.compile("(?im)^--\\s*(\\+goose down|\\+migrate down|migrate:down)\\b");
 
+    private static final Pattern UP_SECTION =
+            Pattern.compile("(?im)^--\\s*(\\+goose up|\\+migrate up|migrate:up)\\b");
+
     private final SqlFile file;
     private final String text;
+    private final boolean isSetUp;
     private int at;
 
     SqlScanner(SqlFile file) {
-        this(file, file.text());
+        this(file, false);
     }
 
-    private SqlScanner(SqlFile file, String text) {
+    private SqlScanner(SqlFile file, boolean isSetUp) {
         this.file = file;
-        this.text = text;
+        this.text = file.text();
+        this.isSetUp = isSetUp;
     }
 
     /**
@@ -33,9 +38,7 @@ public final class SqlScanner {
      * @throws BadScript if it has a backslash command, or leaves a transaction open
      */
     public static List<SqlStatement> statements(SqlFile file) throws BadScript {
-        Matcher down = DOWN_SECTION.matcher(file.text());
-        SqlScanner scanner = new SqlScanner(
-                file, down.find() ? file.text().substring(0, down.start()) : file.text());
+        SqlScanner scanner = new SqlScanner(file, true);
         List<SqlStatement> statements = new ArrayList<>();
         int openedAt = -1;
         while (scanner.hasNext()) {
@@ -65,11 +68,21 @@ public final class SqlScanner {
         while (at < text.length()) {
             if (text.charAt(at) == ';') {
                 at++;
+            } else if (isAtDownSection()) {
+                Matcher up = UP_SECTION.matcher(text);
+                at = up.find(at) ? up.start() : text.length();
             } else if (!skipBlank()) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isAtDownSection() {
+        return isSetUp
+                && text.startsWith("--", at)
+                && (at == 0 || text.charAt(at - 1) == '\n')
+                && DOWN_SECTION.matcher(text).region(at, text.length()).lookingAt();
     }
 
     boolean isAtCommand() {
@@ -88,11 +101,14 @@ public final class SqlScanner {
         return at;
     }
 
-    /** Reads up to a semicolon, a backslash or the end of the file. */
+    /** Reads up to a semicolon, a backslash, a down section or the end of the file. */
     SqlStatement statement() throws BadScript {
         int start = at;
         int end = at;
-        while (at < text.length() && text.charAt(at) != ';' && !isAtCommand()) {
+        while (at < text.length()
+                && text.charAt(at) != ';'
+                && !isAtCommand()
+                && !isAtDownSection()) {
             if (!skipBlank()) {
                 skipToken();
                 end = at;

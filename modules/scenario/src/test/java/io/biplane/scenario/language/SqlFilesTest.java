@@ -59,6 +59,29 @@ class SqlFilesTest {
     }
 
     @Test
+    void when_aMigrationOnlyLooksLikeAnUndoing_then_itRuns() throws Exception {
+        write("db/1_scale_up.sql", "SELECT 1");
+        write("db/2_scale_down.sql", "SELECT 2");
+        write("db/3_create_up.sql", "SELECT 3\n-- +migrate Down\nDROP TABLE t");
+        write("db/3_drop_down.sql", "DROP TABLE t");
+        write("db/4.do.sql", "SELECT '\n-- +goose Down\n'; /*\n-- migrate:down\n*/ SELECT 4");
+        write("db/4.undo.sql", "DROP TABLE t");
+        write("db/5_x.sql", "-- migrate:down\nDROP TABLE t;\n-- migrate:up\nSELECT 5");
+        write("db/5_x.rollback.sql", "DROP TABLE t");
+        write("db/views_up.sql", "SELECT 6");
+        write("db/views_down.sql", "DROP VIEW v");
+        assertThat(setUp(load("setup: db").scenarios(1).getFirst()))
+                .containsExactly(
+                        "SELECT 1",
+                        "SELECT 2",
+                        "SELECT 3",
+                        "SELECT '\n-- +goose Down\n'",
+                        "SELECT 4",
+                        "SELECT 5",
+                        "SELECT 6");
+    }
+
+    @Test
     void when_aFileIsSavedOnWindows_then_itGivesTheSameScenario() throws Exception {
         String clean = "-- café\nSELECT 'a\n\n\tb ';\nSELECT 2";
         write("a.sql", clean + "\n");
