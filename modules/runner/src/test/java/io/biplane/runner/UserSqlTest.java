@@ -103,6 +103,27 @@ class UserSqlTest {
     }
 
     @Test
+    void when_theSetUpCreatesTheDatabaseOfTheLoad_then_itRuns() throws Exception {
+        assertThat(notHeld(run(ONE_NODE + """
+                        setup: [a.sql, b.sql]
+                        load: { app: { workload: sql, database: shop, rate: 2/s, scripts: { r.sql: 1 } } }
+                        files:
+                          a.sql: create database "shop"; CREATE TABLE t (k INT)
+                          b.sql: DROP DATABASE shop CASCADE; CREATE DATABASE shop; USE shop; CREATE TABLE u (k INT)
+                          r.sql: SELECT * FROM u
+                        """))).isEmpty();
+    }
+
+    @Test
+    void when_anInvariantIsNoQuery_then_itsResultSaysSo() throws Exception {
+        assertThat(notHeld(
+                        run(ONE_NODE + "expect: { always: [{ sql: CREATE USER u, rows: [] }] }")))
+                .singleElement()
+                .asString()
+                .contains("the statement is not a query");
+    }
+
+    @Test
     void when_aSetUpFileFails_then_theRunNamesItsLine() throws Exception {
         assertThat(notHeld(run(ONE_NODE + """
                         setup: schema.sql

@@ -158,7 +158,11 @@ public final class SqlInvariants {
         }
         List<List<String>> rows = ResultTable.spelledOut(result);
         List<List<String>> expected = invariant.rows().orElse(List.of(List.of("true")));
-        if (rows.equals(expected) && !result.columns().isEmpty()) {
+        if (result.columns().isEmpty()) {
+            watch.violation = Optional.of(
+                    Finding.broken("the statement is not a query; write a SELECT", atNanos)
+                            .signed(CheckResult.CHECKER_FAILED));
+        } else if (rows.equals(expected)) {
             watch.passedCount++;
             watch.hasFinalAnswer = isFinal;
         } else {

@@ -16,6 +16,8 @@ import io.biplane.testbed.cluster.SimClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Runs one set-up file in one session, driving the simulation. */
 public final class SqlSetUp {
@@ -26,6 +28,9 @@ public final class SqlSetUp {
 
     /** Of a transaction after 40001. Our choice. */
     private static final int RETRIES_MAX = 10;
+
+    private static final Pattern CREATE_DATABASE =
+            Pattern.compile("(?i)CREATE\\s+DATABASE\\s+(\"[^\"]+\"|\\S+)");
 
     private final Simulation simulation;
     private final NodeSession session;
@@ -55,18 +60,19 @@ public final class SqlSetUp {
                 .ifPresent(error -> {
                     throw new SetUpFailed("setup: " + SqlErrors.text(error));
                 });
-        setUp.run(file.statements());
+        setUp.run(file);
         session.close();
     }
 
-    private void run(List<SqlStatement> statements) {
+    private void run(SetUpSpec file) {
+        List<SqlStatement> statements = file.statements();
         boolean isOpen = false;
         int transactionStart = 0;
         int retries = 0;
         int next = 0;
         while (next < statements.size()) {
             SqlStatement statement = statements.get(next);
-            Optional<SqlError> error = execute(statement.text(), statement);
+            Optional<SqlError> error = execute(sql(statement, file), statement);
             if (error.isEmpty()) {
                 next++;
                 isOpen = statement.kind().leavesOpen(isOpen);
@@ -82,6 +88,17 @@ public final class SqlSetUp {
                 throw new SetUpFailed(statement + ": " + SqlErrors.text(error.get()));
             }
         }
+    }
+
+    /** A file may create the database that it runs in, although that exists by then. */
+    private static String sql(SqlStatement statement, SetUpSpec file) {
+        Matcher create = CREATE_DATABASE.matcher(statement.text());
+        return create.lookingAt()
+                        && file.database()
+                                .filter(create.group(1).replace("\"", "")::equalsIgnoreCase)
+                                .isPresent()
+                ? "CREATE DATABASE IF NOT EXISTS " + statement.text().substring(create.start(1))
+                : statement.text();
     }
 
     /** @param origin names the statement if it gets no answer */
