@@ -171,7 +171,7 @@ public final class SweepCommand implements Callable<Integer> {
             ValueSweep sweep = runs.results();
             Optional<String> page = Optional.empty();
             try {
-                ValueSweepFiles.write(sweep, first.text(), folder.path());
+                ValueSweepFiles.write(sweep, runs.sources(), folder.path());
                 folder.complete(environment.now().get());
                 page = Optional.of(folder.told(ValueSweepFiles.PAGE, true).toString());
             } finally {

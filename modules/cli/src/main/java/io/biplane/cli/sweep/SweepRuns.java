@@ -77,6 +77,11 @@ final class SweepRuns {
         values.forEach(value -> finished.put(value.name(), new ArrayList<>()));
     }
 
+    /** The scenario's text for each value. Values may name different SQL files. */
+    List<String> sources() {
+        return values.stream().map(value -> value.file().text()).toList();
+    }
+
     /** What a worker in another process needs to make the runs. */
     ToWorker.Order order() {
         List<String> names = List.copyOf(finished.keySet());

@@ -60,6 +60,24 @@ final class SweepCommandTest {
     }
 
     @Test
+    void each_value_keeps_the_sql_files_that_it_ran() throws IOException {
+        Files.writeString(folder.resolve("a.sql"), "SELECT 11");
+        Files.writeString(folder.resolve("b.sql"), "SELECT 22");
+
+        assertThat(session.run(
+                        "sweep",
+                        folder.resolve("pause.yaml").toString(),
+                        "--seeds=1",
+                        "--vary=setup=a.sql,b.sql",
+                        "--out=" + folder.resolve("a")))
+                .as(session.err())
+                .isZero();
+
+        assertThat(read("a/latest/value-1/source.yaml")).contains("SELECT 11");
+        assertThat(read("a/latest/value-2/source.yaml")).contains("SELECT 22");
+    }
+
+    @Test
     void the_values_that_pass_are_named_and_the_metric_grows_with_the_value() throws IOException {
         assertThat(sweep("a", "200ms..800ms:200ms")).as(session.err()).isZero();
 

@@ -37,8 +37,13 @@ public final class ValueSweepFiles {
 
     private ValueSweepFiles() {}
 
-    /** Writes all files. The same sweep gives the same bytes. */
-    public static void write(ValueSweep sweep, String source, Path folder) throws IOException {
+    /**
+     * Writes all files. The same sweep gives the same bytes.
+     *
+     * @param sources for each value, the scenario's text with the SQL files that it reads
+     */
+    public static void write(ValueSweep sweep, List<String> sources, Path folder)
+            throws IOException {
         WholeFile.write(folder.resolve(CSV), csv(sweep));
         WholeFile.write(folder.resolve(JSON), json(sweep));
         WholeFile.write(folder.resolve(PAGE), page(sweep));
@@ -51,7 +56,7 @@ public final class ValueSweepFiles {
         for (int i = 0; i < sweep.points().size(); i++) {
             Path own = Files.createDirectories(folder.resolve(folderOf(i)));
             SweepFiles.write(sweep.points().get(i).runs(), own);
-            SweepFiles.writeSource(source, sweep.points().get(i).runs().header(), own);
+            SweepFiles.writeSource(sources.get(i), sweep.points().get(i).runs().header(), own);
         }
     }
 
