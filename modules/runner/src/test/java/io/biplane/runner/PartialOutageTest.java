@@ -56,6 +56,34 @@ class PartialOutageTest {
     }
 
     @Test
+    void when_allReplicasOfARangeAreDown_then_theOutageIsThatRangesAndNotTheMetaRanges(
+            @TempDir Path folder) throws Exception {
+        VariantResult result = ScenarioRuns.text("""
+                scenario: a range has no replica to ask
+                clusters:
+                  e:
+                    nodes: 3
+                    storage: heap
+                    replication: 1
+                    virtual_clusters: { main: { ranges: 2 } }
+                    replicas: { main.kv/1: n1, main.kv/2: n3 }
+                load:
+                  kv: { workload: kv, clients: 16, rate: 10/s, span_percent: 20, timeout: 1s }
+                timeline:
+                  - { at: 2s, kill: n3, for: 4s }
+                horizon: 16s
+                """, 1, folder).variants().getFirst();
+
+        assertThat(result.details().explanations().outages())
+                .filteredOn(outage -> outage.untilNanos() - outage.fromNanos() > 4e9)
+                .singleElement()
+                .satisfies(outage -> {
+                    assertThat(outage.ranges()).containsExactly("main.kv/2");
+                    assertThat(Cause.words(outage.chain())).contains("kill n3");
+                });
+    }
+
+    @Test
     void when_rangesAreRarelyUsedAndTransactionsConflict_then_thereIsNoOutage() throws Exception {
         ScenarioFile file = ScenarioFile.parse("test.yaml", """
                 scenario: no fault

@@ -6,6 +6,8 @@ import io.biplane.kernel.trace.Stage;
 public enum KvStage implements Stage {
     /** The kv-client looks for the ranges and their leaseholders; about nothing. */
     ROUTE,
+    /** No replica can be asked, as none is known to be up; about the range's id. */
+    UNREACHABLE,
     /** A replica was asked and has not answered; about whom and for which range: {@link Asked}. */
     ASK,
     /** That replica has answered, or refused; about the same. */

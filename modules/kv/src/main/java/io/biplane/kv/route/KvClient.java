@@ -358,6 +358,9 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                         route.attemptId(),
                         answers,
                         route.mayProxy()));
+            } else if (output instanceof RouterOutput.Unreachable unreachable) {
+                services.reached(
+                        KvStage.UNREACHABLE, unreachable.batch().txn(), unreachable.range());
             } else if (output instanceof RouterOutput.Finish finish) {
                 Caller caller = callers.remove(finish.sendId());
                 finish.leaseholder().ifPresent(node -> answeredBy.put(caller.batch(), node));

@@ -123,6 +123,9 @@ final class PartialBatchSender {
     void start(PartialBatch partial, long nowNanos) {
         add(partial);
         beginRound(partial, nowNanos);
+        if (partial.failedRounds() > 0) {
+            outputs.add(new RouterOutput.Unreachable(partial.range().id(), partial.batch));
+        }
     }
 
     /** Sends a partial batch that was answered once more, after a pause that grows each time. */

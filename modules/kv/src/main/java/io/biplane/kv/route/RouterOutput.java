@@ -20,6 +20,9 @@ sealed interface RouterOutput {
     record Route(RangeId range, NodeId target, BatchRequest batch, long attemptId, boolean mayProxy)
             implements RouterOutput {}
 
+    /** A batch begins with a pause, because no replica of its range can be asked. */
+    record Unreachable(RangeId range, BatchRequest batch) implements RouterOutput {}
+
     /**
      * Tell the caller of {@code sendId} how its batch ended.
      *

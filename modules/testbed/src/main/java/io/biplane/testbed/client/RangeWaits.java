@@ -26,8 +26,8 @@ import java.util.Map;
  * Finds the ranges that each client's running operation uses, and how long it waits on each.
  *
  * <p>While a batch of the operation is unfinished, the operation waits on the range of its oldest
- * unanswered request. Between two attempts it waits on the range that answered last, and before the
- * first on the meta range.
+ * unanswered request, which includes one that has no replica to go to. Between two attempts it
+ * waits on the range that answered last, and before the first on the meta range.
  */
 @NullMarked
 final class RangeWaits implements StageListener {
@@ -44,7 +44,7 @@ final class RangeWaits implements StageListener {
         }
     }
 
-    private record Request(Object batch, String range) {}
+    private record Request(Object batch, String range, boolean isSent) {}
 
     RangeWaits(SimClusters clusters) {
         this.clusters = clusters;
@@ -174,14 +174,20 @@ final class RangeWaits implements StageListener {
                     batches.add(batch);
                     answeredLast = "";
                 }
+                case UNREACHABLE -> {
+                    String range = at.nameOf((RangeId) about);
+                    nanosByRange.putIfAbsent(range, 0L);
+                    unanswered.add(new Request(batch, range, false));
+                }
                 case ASK -> {
                     String range = at.nameOf(((Asked) about).range());
                     nanosByRange.putIfAbsent(range, 0L);
-                    unanswered.add(new Request(batch, range));
+                    unanswered.remove(new Request(batch, range, false));
+                    unanswered.add(new Request(batch, range, true));
                 }
                 case ANSWERED -> {
                     answeredLast = at.nameOf(((Asked) about).range());
-                    unanswered.remove(new Request(batch, answeredLast));
+                    unanswered.remove(new Request(batch, answeredLast, true));
                 }
                 case FINISHED -> {
                     batches.remove(batch);
