@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.biplane.scenario.model.Variant;
+import io.biplane.search.store.RunDirectory;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +56,47 @@ class SecretsInOutputsTest {
         assertThat(session.out() + session.err())
                 .contains("CREATE USER u PASSWORD '*****'")
                 .doesNotContain("hush");
+        assertOnlyTheScenarioHasSecrets(store);
+    }
+
+    @Test
+    void when_comparedValuesQueriesOrMistypedUrisHaveSecrets_then_onlyTheScenarioHasThem()
+            throws Exception {
+        String file = scenario("""
+                  - { at: 1s, id: set, set_setting: { setting: enterprise.license, value: x } }
+                  - { at: 1.1s, id: user, sql: { statement: "SELECT 1" } }
+                  - { at: 1.2s, id: copy, backup: { into: "s3://b" } }
+                  - { at: 1.3s, sql: "SHOW BACKUPS IN 's3:/b?AWS_SECRET_ACCESS_KEY=hush'" }
+                compare:
+                  timeline.set.set_setting.value: [hush1, hush2]
+                  timeline.user.sql.statement: ["CREATE USER u PASSWORD 'hush'"]
+                  timeline.copy.backup.into: ["s3://b?AWS_SECRET_ACCESS_KEY=hush"]
+                  settings."server.oidc_authentication.client_secret": [hush]
+                expect:
+                  always:
+                    - sql: SELECT 's3://b?AWS_SECRET_ACCESS_KEY=hush' <> ''
+                """);
+        Path store = folder.resolve("store");
+
+        assertThat(session.run("run", file, "-o", store.toString()))
+                .as(session.err())
+                .isEqualTo(1);
+
+        assertThat(session.out() + session.err()).contains("value=*****#2").doesNotContain("hush");
+        assertOnlyTheScenarioHasSecrets(store);
+
+        // Release 0.2.0 named a variant's folder after the values as written.
+        Path run = store.resolve("latest");
+        Variant first = RunDirectory.variants(run).getFirst().variant();
+        Files.move(run.resolve(first.fileName()), run.resolve(first.writtenFileName()));
+        Session check = new Session();
+        assertThat(check.run("check", run.toString())).as(check.err()).isZero();
+        assertThat(check.out())
+                .contains("value=*****#1", "linearizable(kv)")
+                .doesNotContain("hush");
+    }
+
+    private static void assertOnlyTheScenarioHasSecrets(Path store) throws Exception {
         try (Stream<Path> files = Files.walk(store)) {
             assertThat(files.filter(Files::isRegularFile).toList())
                     .filteredOn(SecretsInOutputsTest::hasSecret)
@@ -83,7 +127,7 @@ class SecretsInOutputsTest {
     }
 
     private static boolean hasSecret(Path file) {
-        return contentOf(file.toFile(), ISO_8859_1).contains("hush");
+        return (file + contentOf(file.toFile(), ISO_8859_1)).contains("hush");
     }
 
     @ParameterizedTest

@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /**
  * Redacts the credentials in storage and replication URIs, including those of schemes that are not
- * supported.
+ * supported. Query parameters are redacted also if the scheme is mistyped or missing.
  */
 public final class UriCredentials {
     /**
@@ -28,7 +28,7 @@ public final class UriCredentials {
 
     /** The text with {@code redacted} in place of each credential. */
     public static String redact(String text) {
-        if (!text.contains("://")) {
+        if (!text.contains("://") && text.indexOf('?') < 0) {
             return text;
         }
         return redactParameters(USER_INFO.matcher(text).replaceAll("$1redacted"));

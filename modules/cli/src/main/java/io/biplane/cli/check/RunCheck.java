@@ -74,7 +74,7 @@ public final class RunCheck {
                     source,
                     scenario,
                     isInterrupted,
-                    stopped.contains(scenario.variant().label()),
+                    stopped.contains(storedLabel(scenario, past)),
                     past));
         }
         return all;
@@ -92,7 +92,7 @@ public final class RunCheck {
         boolean hasOwnChecker = scenario.expectations().always().stream()
                 .anyMatch(check -> check.ownClass().isPresent());
         List<HistoryEvent> history = read(folder.resolve(HistoryCheck.HISTORY), hasOwnChecker);
-        Map<String, String> inTheRun = outcomes(past, label);
+        Map<String, String> inTheRun = outcomes(past, storedLabel(scenario, past));
         List<Finding> all = new ArrayList<>();
         for (Check check : scenario.expectations().always()) {
             Optional<LoadSpec> load = check.load().flatMap(scenario::load);
@@ -118,9 +118,17 @@ public final class RunCheck {
                 }
             }
         }
-        List<String> beside = new ArrayList<>(brokenInTheRun(past, label));
+        List<String> beside = new ArrayList<>(brokenInTheRun(past, storedLabel(scenario, past)));
         beside.removeAll(all.stream().map(Finding::check).toList());
         return new Findings(label, all, beside);
+    }
+
+    /** The results of release 0.2.0 name a variant with its secrets. */
+    private static String storedLabel(Scenario scenario, List<PastRun.Variant> past) {
+        String written = scenario.variant().writtenLabel();
+        return past.stream().anyMatch(variant -> variant.label().equals(written))
+                ? written
+                : scenario.variant().label();
     }
 
     private static Outcome outcome(String stored) {

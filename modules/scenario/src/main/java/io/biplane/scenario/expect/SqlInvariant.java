@@ -1,5 +1,7 @@
 package io.biplane.scenario.expect;
 
+import io.biplane.sql.parse.Secrets;
+
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
@@ -25,9 +27,13 @@ public record SqlInvariant(
     private static final int HEAD_LENGTH = 28;
     private static final int TAIL_LENGTH = 18;
 
-    /** Its name, or both ends of its query. */
+    /** Its name, or both ends of its query without secrets. */
     public String title() {
-        int[] line = query.strip().replaceAll("\\s+", " ").codePoints().toArray();
+        int[] line = Secrets.redact(query)
+                .strip()
+                .replaceAll("\\s+", " ")
+                .codePoints()
+                .toArray();
         return name.orElse(
                 line.length <= HEAD_LENGTH + TAIL_LENGTH + 1
                         ? new String(line, 0, line.length)

@@ -48,7 +48,7 @@ public final class NamedVariants {
                 : named.stream()
                         .limit(ScenarioKeys.VARIANTS_MAX)
                         .map(one -> new Variants.Of(
-                                new Variant(List.of(Variant.Choice.named(one.key())), ""),
+                                new Variant(List.of(Variant.Choice.named(one.key()))),
                                 changed(rest, one.value(), context)))
                         .toList();
     }

@@ -12,8 +12,10 @@ import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
+import io.biplane.sql.parse.Secrets;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +40,24 @@ final class Variants {
 
     /** A compared key: its path as written and as read, its short name, and the values to try. */
     private record Compared(Tree.Scalar key, KeyPath path, String name, List<Tree.Scalar> values) {
+        /** A value without its secrets; numbered if it then looks like another. */
+        String shown(Tree.Scalar value, Tree file) {
+            List<String> all =
+                    values.stream().map(one -> redact(one.text(), file)).toList();
+            int index = values.indexOf(value);
+            String own = all.get(index);
+            return Collections.frequency(all, own) > 1 ? own + "#" + (index + 1) : own;
+        }
+
+        private String redact(String text, Tree file) {
+            String last = path.end(1);
+            if (last.equals("sql") || last.equals("statement")) {
+                return Secrets.redact(text);
+            }
+            String setting = last.equals("value") ? path.beside(file, "setting").orElse("") : last;
+            return Secrets.isSecretSetting(setting) ? Secrets.MASK : Secrets.redactText(text);
+        }
+
         /** The same with its first value alone. */
         Compared first() {
             return new Compared(key, path, name, values.stream().limit(1).toList());
@@ -185,12 +205,15 @@ final class Variants {
         for (Of variant : variants) {
             for (Tree.Scalar value : compared.values()) {
                 List<Variant.Choice> choices = new ArrayList<>(variant.variant().choices());
-                choices.add(
-                        new Variant.Choice(compared.key().text(), compared.name(), value.text()));
+                choices.add(new Variant.Choice(
+                        compared.key().text(),
+                        compared.name(),
+                        value.text(),
+                        compared.shown(value, variant.tree())));
                 // Gone only where another compared value stands in place of a section: a mistake
                 // that the shape tells.
                 Tree changed = compared.path().set(variant.tree(), value).orElse(variant.tree());
-                product.add(new Of(new Variant(choices, ""), changed));
+                product.add(new Of(new Variant(choices), changed));
             }
         }
         return product.isEmpty() ? variants : product;
@@ -221,15 +244,26 @@ final class Variants {
     private static List<Of> withFileNames(List<Of> variants) {
         List<Of> named = new ArrayList<>();
         Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        for (Of variant : variants) {
-            String safe = variant.variant().label().replaceAll("[^A-Za-z0-9.=,_-]+", "-");
-            String name = safe.substring(0, Math.min(safe.length(), FILE_NAME_LENGTH_MAX));
-            String own = name;
-            for (int number = 2; !own.isEmpty() && !taken.add(own); number++) {
-                own = name + "-" + number;
-            }
-            named.add(new Of(new Variant(variant.variant().choices(), own), variant.tree()));
+        Set<String> takenAsWritten = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        for (Of of : variants) {
+            Variant variant = of.variant();
+            named.add(new Of(
+                    new Variant(
+                            variant.choices(),
+                            fileName(variant.label(), taken),
+                            fileName(variant.writtenLabel(), takenAsWritten)),
+                    of.tree()));
         }
         return named;
+    }
+
+    private static String fileName(String label, Set<String> taken) {
+        String safe = label.replaceAll("[^A-Za-z0-9.=,_-]+", "-");
+        String name = safe.substring(0, Math.min(safe.length(), FILE_NAME_LENGTH_MAX));
+        String own = name;
+        for (int number = 2; !own.isEmpty() && !taken.add(own); number++) {
+            own = name + "-" + number;
+        }
+        return own;
     }
 }

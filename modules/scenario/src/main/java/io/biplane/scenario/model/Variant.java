@@ -11,13 +11,19 @@ import java.util.stream.Collectors;
  * @param fileName what its files and its folder are called: the label with letters, digits and
  *     {@code . = , _ -} only, unlike that of any other variant of the file; empty when nothing is
  *     compared
+ * @param writtenFileName the same of the written label, by which release 0.2.0 named its folders
  */
-public record Variant(List<Choice> choices, String fileName) {
+public record Variant(List<Choice> choices, String fileName, String writtenFileName) {
     /** The only variant of a file without {@code compare}. */
-    public static final Variant ONLY = new Variant(List.of(), "");
+    public static final Variant ONLY = new Variant(List.of());
 
     public Variant {
         choices = List.copyOf(choices);
+    }
+
+    /** One that has no file names yet. */
+    public Variant(List<Choice> choices) {
+        this(choices, "", "");
     }
 
     /**
@@ -26,11 +32,12 @@ public record Variant(List<Choice> choices, String fileName) {
      * @param path from the top of the file
      * @param name as much of the path's end as tells it from the other compared keys
      * @param value as written
+     * @param shown the value without its secrets, unlike that of any other value of the key
      */
-    public record Choice(String path, String name, String value) {
+    public record Choice(String path, String name, String value, String shown) {
         /** The choice of one of a file's {@code variants}. */
         public static Choice named(String variant) {
-            return new Choice("variants", "", variant);
+            return new Choice("variants", "", variant, variant);
         }
 
         /** Whether it is one of a file's {@code variants}; its value is then that name. */
@@ -40,6 +47,11 @@ public record Variant(List<Choice> choices, String fileName) {
 
         /** Name and value, as in {@code virtualized=true}; or the name of a named variant. */
         public String label() {
+            return isNamed() ? shown : name + "=" + shown;
+        }
+
+        /** The label as the file's expectations write it, with any secret. */
+        public String writtenLabel() {
             return isNamed() ? value : name + "=" + value;
         }
     }
@@ -47,6 +59,11 @@ public record Variant(List<Choice> choices, String fileName) {
     /** Such as {@code virtualized=true}; empty for {@link #ONLY}. For people. */
     public String label() {
         return choices.stream().map(Choice::label).collect(Collectors.joining(","));
+    }
+
+    /** The label with any secrets, as the results of release 0.2.0 have it. */
+    public String writtenLabel() {
+        return choices.stream().map(Choice::writtenLabel).collect(Collectors.joining(","));
     }
 
     /**
@@ -58,7 +75,9 @@ public record Variant(List<Choice> choices, String fileName) {
     }
 
     private boolean hasOne(String choice) {
-        return choices.stream().anyMatch(own -> own.label().equals(choice));
+        return choices.stream()
+                .anyMatch(
+                        own -> own.writtenLabel().equals(choice) || own.label().equals(choice));
     }
 
     @Override

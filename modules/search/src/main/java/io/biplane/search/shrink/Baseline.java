@@ -211,7 +211,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
                         scenario.expectations().always().stream()
                                 .filter(check -> check.label().equals(failure.name()))
                                 .map(Check::variant))
-                .anyMatch(Optional.of(choice.label())::equals);
+                .anyMatch(Optional.of(choice.writtenLabel())::equals);
     }
 
     private Tree with(Tree file, Variant.Choice choice) {

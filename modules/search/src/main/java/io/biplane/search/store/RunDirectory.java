@@ -89,8 +89,12 @@ public record RunDirectory(ScenarioFile file, ReplayLine line) {
 
     /** Where a variant has its files in a run's folder. */
     public static Path filesOf(Path folder, Scenario scenario) {
-        return scenario.variant().label().isEmpty()
-                ? folder
+        if (scenario.variant().label().isEmpty()) {
+            return folder;
+        }
+        Path asWritten = folder.resolve(scenario.variant().writtenFileName());
+        return Files.isDirectory(asWritten)
+                ? asWritten
                 : folder.resolve(scenario.variant().fileName());
     }
 

@@ -33,7 +33,8 @@ final class UriLiterals {
     private static final Pattern ANYWHERE = Pattern.compile("(?i)show backups?|replication of");
 
     /** Only scripts with one of these are split into tokens. */
-    private static final Pattern MAY_HAVE_URI = Pattern.compile("(?i)://|replication|external");
+    private static final Pattern MAY_HAVE_URI =
+            Pattern.compile("(?i)://|\\?\\w++=|replication|external");
 
     /**
      * The password ends at the last {@code @} before the host. One with an unencoded slash,

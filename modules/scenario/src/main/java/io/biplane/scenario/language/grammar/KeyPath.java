@@ -79,6 +79,17 @@ public record KeyPath(List<String> keys) {
                 : Overlay.set(file, keys, value, KeyPath::isSection);
     }
 
+    /** The text of another key in the mapping that this path ends in. */
+    public Optional<String> beside(Tree file, String key) {
+        Tree place = file;
+        for (String above : keys.subList(0, keys.size() - 1)) {
+            place = below(place, above);
+        }
+        return place.at(key)
+                .filter(Tree.Scalar.class::isInstance)
+                .map(text -> ((Tree.Scalar) text).text());
+    }
+
     /** Why {@link #set} finds nothing there: the first key that is not known, and what is. */
     public String missing(Tree file) {
         Optional<Shape<?>> shape = Optional.of(ScenarioKeys.SCENARIO);
