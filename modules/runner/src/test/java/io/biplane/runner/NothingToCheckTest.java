@@ -86,6 +86,13 @@ class NothingToCheckTest {
                         """, """
                         restores_equal: no row was compared
                         """),
+                new Row("the invariant's virtual cluster is stopped", ONE + """
+                        timeline: [{ at: 1s, sql: ALTER VIRTUAL CLUSTER main STOP SERVICE }]
+                        horizon: 3s
+                        expect: { always: [{ sql: SELECT true }] }
+                        """, """
+                        sql(SELECT true): the query got no answer at the end
+                        """),
                 new Row("the indexed table is empty", ONE + """
                         load: { rec: { workload: records, clients: 1, rate: 5/s, read_percent: 100 } }
                         horizon: 1s

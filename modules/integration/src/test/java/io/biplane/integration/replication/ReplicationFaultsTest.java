@@ -10,21 +10,22 @@ import static io.biplane.integration.fixture.ReplicationPair.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.base.id.TenantId;
-import io.biplane.base.key.Span;
+import io.biplane.base.id.RangeId;
 import io.biplane.integration.fixture.ReplicationPair;
 import io.biplane.kernel.cpu.MachineClock;
-import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kv.keys.Keyspace;
+import io.biplane.kvserver.store.Store;
 import io.biplane.recovery.change.ReplicationChange;
 import io.biplane.recovery.change.ReplicationStatus;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.fault.Faults;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.util.Map;
+import java.util.List;
 
 /** A stream under faults on either side and between them. */
 @Tag("slow")
@@ -157,12 +158,17 @@ class ReplicationFaultsTest {
     void when_anInterruptedCreateHasLeftRowsUnderTheId_then_theyDoNotHideTheSources() {
         try (ReplicationPair pair = ReplicationPair.of(1)) {
             SimCluster west = pair.clusters.named("west");
-            Span copy = TenantKeys.span(new TenantId(3));
+            // The row of system.tenants never reaches its log, so only the new cluster's own rows
+            // are written.
+            RangeId tenants = west.ranges(Keyspace.SYSTEM_TABLES).getFirst().id();
+            new Faults(pair.sim)
+                    .stallActor(
+                            List.of("west.n1"),
+                            "/user/store/" + Store.replicaName(tenants) + "/log");
+            int rangeCount = west.ranges().size();
             west.runSql("system", "CREATE VIRTUAL CLUSTER lost", result -> {});
-            while (west.invariants().contents().values(west.ranges(copy).get(0), copy).stream()
-                    .allMatch(Map::isEmpty)) {
-                pair.sim.runFor(10_000);
-            }
+            pair.runFor(1);
+            assertThat(west.ranges()).hasSizeGreaterThan(rangeCount);
             west.node("west.n1").kill();
             west.node("west.n1").boot();
             pair.runFor(15);
