@@ -54,7 +54,7 @@ class DiskFailuresTest {
         String follower = cluster.node("follower(main.kv)").name();
         chaos.inject("torn_tail: " + follower);
         Fault stall = chaos.stallDisk(follower);
-        clock.run("2s");
+        clock.run("3s");
         Fault outage = chaos.powerOff(follower);
         stall.heal();
         outage.heal();

@@ -21,7 +21,7 @@ class DrainPageTest {
             clusters:
               e: { nodes: 3, version: "24.1", storage: heap, virtual_clusters: { main: { ranges: 30 } } }
             load:
-              kv: { workload: kv, clients: 8, rate: 60/s, read_percent: 50, span_percent: 50, statements: 60 }
+              kv: { workload: kv, clients: 8, rate: 60/s, read_percent: 50, span_percent: 50, statements: 200 }
             """;
 
     @TempDir

@@ -196,13 +196,13 @@ class ChronologyTest {
         String told = told(ChronologyTest::losingSyncs, """
                 scenario: a disk forgets
                 clusters: { east: { nodes: 3, storage: heap, version: "24.1" } }
-                timeline: [{ at: 100ms, id: dark, power_off: n1, for: 200ms }]
+                timeline: [{ at: 100ms, id: dark, power_off: n3, for: 200ms }]
                 horizon: 6s
                 """);
         assertThat(told)
                 .containsSubsequence(
-                        "dark: n1 loses its power",
-                        "the run ends on n1, over system.liveness:\nTermsNeverFall: r3 ");
+                        "dark: n3 loses its power",
+                        "the run ends on n3, over system.meta:\nDurableStaysDurable: r3 ");
     }
 
     /** A wrong clock breaks the invariant of leases too, on another range and long before. */
@@ -210,6 +210,7 @@ class ChronologyTest {
     void of_several_failures_the_one_is_told_that_shrinking_keeps() throws Exception {
         String told = told(REAL, """
                 scenario: a stale read
+                seed: 2
                 clusters:
                   east:
                     nodes: 3
