@@ -27,7 +27,7 @@ timeline:
   - { after: full, wait: 1s..4s, id: first, restore: { from: s3://backups/main, virtual_cluster: early } }
   - { after: more, id: second, restore: { from: s3://backups/main, virtual_cluster: late } }
   - { at: 44s, sql: { virtual_cluster: early, statement: SELECT sum(balance) FROM bank, rows: ["10000"] } }
-  - { at: 44s, sql: { virtual_cluster: late, statement: SELECT sum(balance) FROM bank, rows: ["10000"] } }
+  - { after: second, wait: 10s, sql: { virtual_cluster: late, statement: SELECT sum(balance) FROM bank, rows: ["10000"] } }
   - { every: 5s..12s, between: [2500ms, 16s], id: dies, kill: any_node, for: 200ms..3s }
   - { every: 8s..18s, between: [7s, 16s], id: powerless, power_off: any_node, for: 200ms..3s }
   - { every: 6s..15s, between: [5s, 16s], id: still, pause: any_node, for: 100ms..5s }
