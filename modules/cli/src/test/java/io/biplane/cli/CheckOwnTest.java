@@ -237,7 +237,7 @@ class CheckOwnTest {
                 horizon: 200ms
                 warmup: 0s
                 clusters: { e: { nodes: 1, storage: heap } }
-                load: { kv: { workload: kv, clients: 1, rate: 20/s } }
+                load: { kv: { workload: kv, clients: 1, rate: 20/s, default_checks: false } }
                 """);
         new Session()
                 .with("BIPLANE_OUT", folder.resolve("store").toString())

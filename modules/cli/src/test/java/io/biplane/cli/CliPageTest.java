@@ -46,11 +46,11 @@ class CliPageTest {
     @Test
     void every_field_that_is_named_is_in_the_result() throws IOException {
         Path file = Files.writeString(folder.resolve("small.yaml"), """
-                scenario: a step, a check and a bound
+                scenario: a step, an outage, a check and a bound
                 clusters: { e: { nodes: 1, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
                 load: { kv: { workload: kv, clients: 1, rate: 10/s, keys: 5, timeout: 200ms } }
-                timeline: [{ at: 1s, pause: n1, for: 300ms }]
-                horizon: 2s
+                timeline: [{ at: 1s, pause: n1, for: 1500ms }]
+                horizon: 3s
                 expect: { always: [raft_safety], overall: { kv.errors: at least 1 } }
                 """);
         Session session =

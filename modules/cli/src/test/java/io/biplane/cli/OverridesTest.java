@@ -87,9 +87,10 @@ class OverridesTest {
                 """);
         Session session = new Session();
 
-        session.run("replay", file.toString(), "--decisions", "boot");
+        session.run("replay", file.toString(), "--decisions", "phase.liveness");
 
-        assertThat(session.out()).contains("not ready", "boot.n1/0=", "boot.n2/0=");
+        assertThat(session.out())
+                .contains("not ready", "phase.liveness.n1/0=", "phase.liveness.n2/0=");
     }
 
     /** Each way that is rare by chance alone leads on, however often it is taken. */
@@ -150,7 +151,7 @@ class OverridesTest {
     @Test
     @Tag("slow")
     void of_the_firings_of_a_point_shrinking_leaves_those_that_let_a_lease_end() throws Exception {
-        String small = shrunk(10, """
+        String small = shrunk(81, """
                 scenario: rare ways
                 clusters: { east: { nodes: 3, storage: heap } }
                 buggify: all
@@ -170,7 +171,7 @@ class OverridesTest {
     @Test
     @Tag("slow")
     void a_rare_loss_stays_with_its_operation_while_the_others_go() throws Exception {
-        String small = shrunk(3, """
+        String small = shrunk(5, """
                 scenario: one of a thousand packets is lost
                 clusters: { east: { nodes: 3, storage: heap } }
                 network: { loss: 0.1% }

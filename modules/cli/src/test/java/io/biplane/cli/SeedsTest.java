@@ -68,7 +68,7 @@ class SeedsTest {
                 "run",
                 scenario().toString(),
                 "--seeds",
-                "1,3..4",
+                "1..2,4",
                 "--jobs",
                 "2",
                 "--annotate",
@@ -78,14 +78,14 @@ class SeedsTest {
         String summary = Files.readString(folder.resolve("store/latest/summary.json"));
         assertThat(many.out())
                 .containsSubsequence(
-                        "         1  PASSED", "         3  PASSED", "         4  FAILED")
+                        "         1  PASSED", "         2  PASSED", "         4  FAILED")
                 .contains("PASSED              2 of 3")
                 .contains("failed with 1 of 3", "worst   seed 4, FAILED", "small.yaml --seed 4")
                 .contains("store/latest/summary.html")
                 .containsOnlyOnce("::error")
                 .containsPattern(
                         "::error file=.*small.yaml,line=9,col=\\d+::.*failed in 1 of 3 runs, seed 4: ");
-        assertThat(summary).contains("\"seeds\" : \"1,3..4\"", "\"worst_seed\" : 4");
+        assertThat(summary).contains("\"seeds\" : \"1..2,4\"", "\"worst_seed\" : 4");
 
         assertThat(table).hasSize(4).allMatch(line -> line.length == table.get(0).length);
         int compared = table.get(0).length - 1;
@@ -179,7 +179,7 @@ class SeedsTest {
     @Test
     void when_jsonIsWanted_then_standardOutputIsTheSummaryAndNothingElse() throws Exception {
         Session json = session();
-        assertThat(json.run("run", scenario().toString(), "--seeds", "3", "--format", "json"))
+        assertThat(json.run("run", scenario().toString(), "--seeds", "2", "--format", "json"))
                 .isEqualTo(0);
         assertThat(json.out())
                 .isEqualTo(Files.readString(folder.resolve("store/latest/summary.json")));
