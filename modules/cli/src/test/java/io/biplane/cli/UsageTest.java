@@ -34,14 +34,17 @@ class UsageTest {
     @Test
     void when_aCommandIsMistyped_then_theRightOneIsNamed() {
         assertThat(session.run("lnit", DRAIN)).isEqualTo(2);
-        assertThat(session.err()).contains("did you mean 'lint'?");
+        assertThat(session.err()).contains("did you mean 'lint'?").doesNotContain("init?");
+        assertThat(session.run("inti")).isEqualTo(2);
+        assertThat(session.err()).contains("did you mean 'init'?");
     }
 
     @Test
     void when_aCommandIsUnknown_then_allAreNamed() {
         assertThat(session.run("frobnicate")).isEqualTo(2);
         assertThat(session.err())
-                .contains("there is no command 'frobnicate'; commands: run, demo, lesson, lint");
+                .contains(
+                        "there is no command 'frobnicate'; commands: init, run, demo, lesson, lint");
     }
 
     @Test

@@ -206,8 +206,11 @@ public final class BiplaneCommand implements Runnable {
             CommandLine.ParameterException wrong, CliEnvironment environment) {
         CommandLine command = wrong.getCommandLine();
         StringWriter suggestions = new StringWriter();
-        CommandLine.UnmatchedArgumentException.printSuggestions(
-                wrong, new PrintWriter(suggestions));
+        // The message about a command has a suggestion of its own, which picocli's may contradict.
+        if (!isUnknownCommand(wrong)) {
+            CommandLine.UnmatchedArgumentException.printSuggestions(
+                    wrong, new PrintWriter(suggestions));
+        }
         environment.err().print("biplane: " + Visible.lines(words(wrong)) + "\n");
         suggestions
                 .toString()
@@ -218,15 +221,20 @@ public final class BiplaneCommand implements Runnable {
         return ExitCode.USAGE.number();
     }
 
+    private static boolean isUnknownCommand(CommandLine.ParameterException wrong) {
+        CommandLine command = wrong.getCommandLine();
+        List<String> unmatched = command.getUnmatchedArguments();
+        return wrong instanceof CommandLine.UnmatchedArgumentException
+                && command.getParent() == null
+                && !unmatched.isEmpty()
+                && !unmatched.get(0).startsWith("-");
+    }
+
     /** The message in words a user knows: choices as they are typed, commands and not arguments. */
     private static String words(CommandLine.ParameterException wrong) {
         CommandLine command = wrong.getCommandLine();
         List<String> unmatched = command.getUnmatchedArguments();
-        boolean isCommand = wrong instanceof CommandLine.UnmatchedArgumentException
-                && command.getParent() == null
-                && !unmatched.isEmpty()
-                && !unmatched.get(0).startsWith("-");
-        if (isCommand) {
+        if (isUnknownCommand(wrong)) {
             return "there is no command '" + unmatched.get(0) + "'"
                     + Suggestion.hint(unmatched.get(0), command.getSubcommands().keySet())
                     + "; commands: "

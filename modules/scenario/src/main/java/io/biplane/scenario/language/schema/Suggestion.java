@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.schema;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,7 +95,7 @@ public final class Suggestion {
 
     /**
      * The word with the fewest edits, at most {@code distanceMax}; longer words allow more, three
-     * letters allow one.
+     * letters allow one. Of words that are equally near, one with the very letters typed is taken.
      */
     private static Optional<String> closest(
             String word, Collection<String> known, int distanceMax) {
@@ -102,12 +103,21 @@ public final class Suggestion {
         int bestDistance = Math.min(distanceMax, Math.max(1, word.length() / 3)) + 1;
         for (String candidate : known) {
             int distance = distance(word, candidate.replace('-', '_'));
-            if (distance < bestDistance) {
+            boolean winsTie = distance == bestDistance
+                    && best.filter(other -> !hasSameLetters(word, other)).isPresent()
+                    && hasSameLetters(word, candidate);
+            if (distance < bestDistance || winsTie) {
                 best = Optional.of(candidate);
                 bestDistance = distance;
             }
         }
         return best;
+    }
+
+    private static boolean hasSameLetters(String word, String candidate) {
+        return Arrays.equals(
+                word.chars().sorted().toArray(),
+                candidate.replace('-', '_').chars().sorted().toArray());
     }
 
     private static Optional<String> firstKnown(String targets, Collection<String> known) {
