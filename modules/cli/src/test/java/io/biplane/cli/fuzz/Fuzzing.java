@@ -54,7 +54,7 @@ final class Fuzzing {
         words.removeAll(OF_TWO_CLUSTERS);
         // A history does not show them, so the oracle cannot count them.
         words.remove(LoadMetric.RETRIES.word());
-        // No generated load has an slo.
+        // The oracle has no second reading of it.
         words.remove(LoadMetric.TIME_TO_RECOVER.word());
         return words;
     }

@@ -18,6 +18,17 @@ import java.util.stream.Stream;
 
 /** The metrics of docs/scenario-reference.md in a part of a run, worked out from its files. */
 record Readings(Account account, Parts parts) {
+    /** Whether a metric has a second reading. A history shows neither retries nor quorums. */
+    static boolean canRead(Metric metric) {
+        return switch (metric) {
+            case Metric.OfLoad ofLoad ->
+                ofLoad.metric() != LoadMetric.RETRIES
+                        && ofLoad.metric() != LoadMetric.TIME_TO_RECOVER;
+            case Metric.OfEvents _, Metric.StepDuration _ -> true;
+            case Metric.OfStream _, Metric.RangesWithoutQuorum _ -> false;
+        };
+    }
+
     /** The metric of a bound; empty when there is nothing to measure. */
     OptionalDouble value(ThresholdResult told, Part part) {
         if (told.threshold().metric() instanceof Metric.OfLoad metric
@@ -163,7 +174,7 @@ record Readings(Account account, Parts parts) {
             case UNKNOWN -> OptionalDouble.of(unknown(own));
             case OPERATIONS -> OptionalDouble.of(ok.size());
             case THROUGHPUT -> OptionalDouble.of(ok.size() / (part.nanos() / 1e9));
-            case AVAILABILITY -> OptionalDouble.of(100.0 * ok.size() / own.size());
+            case AVAILABILITY -> OptionalDouble.of(100.0 * inTime(metric, ok) / own.size());
             case UNAVAILABLE -> OptionalDouble.of(longestSilence(metric, part));
             case MEAN -> response.stream().mapToLong(nanos -> nanos).average();
             case P50 -> latency(response, 50);
@@ -173,9 +184,15 @@ record Readings(Account account, Parts parts) {
             case P999 -> latency(response, 99.9);
             case MAX -> latency(response, 100);
             case SERVICE_P99 -> latency(service(own), 99);
-            case TIME_TO_RECOVER -> throw new IllegalArgumentException("no load has an slo");
-            case RETRIES -> throw new IllegalArgumentException("a history does not show retries");
+            case RETRIES, TIME_TO_RECOVER ->
+                throw new IllegalArgumentException("no second reading of " + metric.text());
         };
+    }
+
+    /** Operations that are slower than their load's slo count as failed. */
+    private long inTime(Metric.OfLoad metric, List<Operation> ok) {
+        long slo = load(metric).sloNanos().orElse(Long.MAX_VALUE);
+        return ok.stream().filter(one -> one.doneAt() - one.dueAt() <= slo).count();
     }
 
     private static OptionalDouble latency(List<Long> sorted, double percent) {

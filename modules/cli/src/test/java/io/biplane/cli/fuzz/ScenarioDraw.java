@@ -179,8 +179,7 @@ final class ScenarioDraw {
         for (int i = random.nextInt(3); i >= 0; i--) {
             String metric = words.draw(Measures.METRIC);
             Optional<Metric> known = Measures.METRIC.read(scalar(metric), new ReadContext(0));
-            if (known.isPresent()
-                    && !metric.endsWith(".retries")
+            if (known.filter(Readings::canRead).isPresent()
                     && entries.stream().noneMatch(e -> e.key().text().equals(metric))) {
                 entries.add(entry(metric, scalar(bound(known.get().unit()))));
             }

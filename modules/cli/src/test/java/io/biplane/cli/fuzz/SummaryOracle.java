@@ -144,7 +144,9 @@ final class SummaryOracle {
     private void measure(Measure told) {
         Tree.Scalar name = new Tree.Scalar(told.name(), true, NOWHERE);
         Metric metric = Measures.METRIC.read(name, new ReadContext(0)).orElseThrow();
-        near(told.name(), readings.value(metric, "", parts.whole()), told.value());
+        if (Readings.canRead(metric)) {
+            near(told.name(), readings.value(metric, "", parts.whole()), told.value());
+        }
     }
 
     private void threshold(ThresholdResult told) {
