@@ -74,7 +74,8 @@ class SwarmFiguresTest {
         assertThat(summary(
                         PAUSE,
                         "--seeds 1..2 --gate --floor sometimes=3 --set expect.sometimes=[plan_cold]"
-                                + " --set load={\"l\":{\"workload\":append,\"clients\":2,\"rate\":10/s}}",
+                                + " --set load={\"l\":{\"workload\":append,\"clients\":2,\"rate\":10/s,"
+                                + "\"default_checks\":false}}",
                         3))
                 .contains("happened with 2 of 2 seeds", "has to with 3", "such as serializable(l)");
     }

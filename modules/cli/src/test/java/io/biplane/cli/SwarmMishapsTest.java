@@ -175,6 +175,7 @@ class SwarmMishapsTest {
         String blind = file(
                 "blind.yaml",
                 TINY.replace("pause: n1,", "disk_stall: n1,")
+                        .replace("50 }", "50, default_checks: false }")
                         .replace("always: [no_lost_writes(kv)], ", ""));
 
         String told = told(
@@ -314,10 +315,11 @@ class SwarmMishapsTest {
     @Test
     @Tag("slow")
     void a_load_that_ends_amid_an_outage_is_not_served() throws IOException {
-        // The leaseholder answers a few reads before all clients wait for writes.
+        // The leaseholder answers a few reads before all clients wait for writes. The horizon
+        // leaves restarted nodes the time to start, for which their old leases have to expire.
         String text = """
                 scenario: late
-                horizon: 6s
+                horizon: 10s
                 clusters: { e: { nodes: 3, storage: heap, replicas: { main.kv: [n1, n2, n3] } } }
                 load: { kv: { workload: kv, clients: 6, rate: 30/s, keys: 20, read_percent: 80 } }
                 timeline:
@@ -329,7 +331,9 @@ class SwarmMishapsTest {
         String back = file("back.yaml", text.formatted(", for: 200ms"));
 
         assertThat(told(3, lost, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0"))
-                .contains("served again after the last fault in 0 of 1 runs");
+                .contains(
+                        "served again after the last fault in 0 of 1 runs",
+                        "kv ends amid an outage");
         told(0, back, "--seeds=1", "--gate", "--repeat=0", "--floor=canary=0");
     }
 
@@ -423,6 +427,7 @@ class SwarmMishapsTest {
         String blind = file(
                 "blind.yaml",
                 TINY.replace("pause: n1,", "disk_stall: n1,")
+                        .replace("50 }", "50, default_checks: false }")
                         .replace("no_lost_writes(kv)", "raft_safety"));
         String unjudged = file("unjudged.yaml", TINY.replace("kv.p99", "kv.span.p99"));
 

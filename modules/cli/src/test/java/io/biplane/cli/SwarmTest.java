@@ -676,7 +676,8 @@ class SwarmTest {
     @Tag("slow")
     void a_gate_is_not_green_when_nobody_looks() throws Exception {
         Path file = outlastingItsOutage("leader_changed");
-        String unchecked = Files.readString(file);
+        String unchecked =
+                Files.readString(file).replace("keys: 5", "keys: 5, default_checks: false");
         String checked =
                 unchecked.replace("expect:\n", "expect:\n  always: [no_lost_writes(kv)]\n");
         Files.writeString(file, checked);

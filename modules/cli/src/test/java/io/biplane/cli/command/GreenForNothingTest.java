@@ -74,7 +74,7 @@ class GreenForNothingTest {
 
     @Test
     void a_run_with_nothing_to_check_is_not_valid() throws Exception {
-        write("a.yaml", LOAD);
+        write("a.yaml", LOAD.replace("rate: 20/s", "rate: 20/s, default_checks: false"));
         run("run ./a.yaml");
 
         assertThat(run("check ./store/latest")).isEqualTo(3);
