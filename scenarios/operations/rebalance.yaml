@@ -29,7 +29,7 @@ expect:
   overall: { kv.errors: 0 }
   as_written:
     before join: { replicas_changed: 0 }
-    # A move sends one snapshot. The mean is 19 replicas, and a node is underfull below 16.
-    after join: { snapshot_sent: at least 16 }
+    # A move sends one snapshot. Moves stop when source and target are within 2 of their mean, rounded outwards: 20 and 15 at worst.
+    after join: { snapshot_sent: at least 15 }
     overall: { snapshot_sent: at most 20 }
     within 35s of join: { replicas_changed: 0, lease_transferred: 0 }
