@@ -26,4 +26,6 @@ compare: { clusters.east.version: ["24.1", "25.2"] }
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   during apart: { kv.unavailable: < 7s }
-  overall: { kv.unavailable: "> 5.5s", kv.errors: 0 }
+  overall: { kv.errors: 0 }
+  as_written:
+    overall: { kv.unavailable: "> 5.5s" }
