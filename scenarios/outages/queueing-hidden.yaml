@@ -28,4 +28,5 @@ lockstep: true
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   overall with model=open: { kv.p99: at least 2s }
-  overall with model=closed: { kv.p99: < 100ms }
+  as_written:
+    overall with model=closed: { kv.p99: < 100ms }

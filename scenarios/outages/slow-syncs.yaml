@@ -34,8 +34,9 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv)]
   during slow with sync=100ms: { kv.unavailable: < 500ms }
   during slow with sync=800ms: { kv.unavailable: "> 800ms" }
-  during slow with sync=3s: { kv.unavailable: "> 1s", lease_acquired: at least 1 }
+  during slow with sync=3s: { lease_acquired: at least 1 }
   within 5s of slow: { kv.errors: 0 }
   as_written:
     during slow with sync=100ms: { lease_acquired: 0, kv.write.p50: "> 10x before" }
     during slow with sync=800ms: { lease_acquired: 0 }
+    during slow with sync=3s: { kv.unavailable: "> 1s" }

@@ -44,7 +44,8 @@ horizon: 5s
 
 expect:
   always: [bank_total(bank)]
-  overall: { deadlock: 1 }
   during first: { duration: < 2s }
   during second: { duration: < 2s }
   during third: { duration: < 2s }
+  as_written:
+    overall: { deadlock: 1 }
