@@ -54,6 +54,8 @@ timeline:
   - { at: 31s, id: calm, heal: {} }
 
 horizon: 45s
+# With the heavy load, transactions that are due just before the horizon can wait for a second.
+grace: 5s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv), no_lost_writes(bank), bank_total(bank), serializable(lists), linearizable(lists)]
