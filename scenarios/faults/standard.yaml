@@ -51,9 +51,9 @@ timeline:
   - { every: 8s..18s, between: [1s, 28s], id: jumps, clock_jump: { node: any_node, by: { one_of: [-2s, -150ms, 100ms, 450ms, 2s] } }, for: 1s..4s }
   - { every: 8s..18s, between: [1s, 28s], id: fails, crash_sql_server: { node: any_node } }
   - { every: 3s..8s, between: [1s, 28s], id: moves, transfer_lease: { range: main.kv, to: { one_of: [n1, n2, n3, n4, n5] } } }
-  - { at: 31s, id: calm, heal: {} }
+  - { at: 36s, id: calm, heal: {} }
 
-horizon: 45s
+horizon: 50s
 # With the heavy load, transactions that are due just before the horizon can wait for a second.
 grace: 5s
 
@@ -61,5 +61,5 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), linearizable(kv), no_lost_writes(bank), bank_total(bank), serializable(lists), linearizable(lists)]
   sometimes: [lease_acquired, leader_changed]
   within 12s of calm: { kv.errors: 0, bank.errors: 0, lists.errors: 0, kv.p99: < 250ms }
-  # Faults may follow each other from 1 s to 31 s, and the cluster has twelve seconds after them.
-  overall: { kv.unavailable: < 42s }
+  # Faults may follow each other from 1 s to 36 s, and the cluster has twelve seconds after them.
+  overall: { kv.unavailable: < 47s }

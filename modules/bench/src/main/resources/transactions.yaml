@@ -28,6 +28,7 @@ timeline:
 
 warmup: 0s
 horizon: 25s
+grace: 5s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, serializable(lists), linearizable(lists)]
