@@ -137,9 +137,9 @@ class LauncherTest {
     void when_theUserGivesAnOption_then_theLauncherLeavesOutWhatConflicts(
             String variable, String options, String conflicting) throws Exception {
         environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
-        assertThat(launch(0, "swarm")).anyMatch(flag -> flag.startsWith(conflicting));
+        assertThat(launch(0, "run")).anyMatch(flag -> flag.startsWith(conflicting));
         environment.put(variable, options);
-        assertThat(launch(0, "swarm")).noneMatch(flag -> flag.startsWith(conflicting));
+        assertThat(launch(0, "run")).noneMatch(flag -> flag.startsWith(conflicting));
     }
 
     @Test
@@ -148,14 +148,15 @@ class LauncherTest {
                 folder.resolve("my.args"), "# -Xshare:off\n-Xmx1g\n-XX:+UseG1GC\n");
         environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
         environment.put("BIPLANE_JAVA_OPTS", "@" + file);
-        assertThat(launch(0, "swarm"))
-                .doesNotContain("-XX:+UseSerialGC", "-Xms2g")
+        assertThat(launch(0, "run"))
+                .doesNotContain("-XX:+UseSerialGC", "-Xmx2g")
                 .anyMatch(flag -> flag.startsWith(CACHE));
     }
 
     @Test
     void when_theCacheIsUsed_then_theInitialHeapHasRoomForIt() throws Exception {
         environment.put("BIPLANE_CLASS_ARCHIVE", "wait");
+        assertThat(launch(0, "swarm")).noneMatch(flag -> flag.startsWith(CACHE));
         assertThat(launch(0, "run")).contains("-XX:MinHeapSize=24m");
         environment.put("BIPLANE_JAVA_OPTS", "-Xmx300m");
         assertThat(launch(0, "run")).contains("-XX:MinHeapSize=24m");

@@ -80,7 +80,7 @@ class ImageTest {
 
     @Tag("slow")
     @Test
-    void when_theImageIsBuilt_then_aSwarmAndItsChildRunFromTheAotCache() throws Exception {
+    void when_theImageIsBuilt_then_aRunStartsFromTheAotCache() throws Exception {
         String entry = "ENTRYPOINT [\"";
         String command = "";
         for (String line : instructions()) {
@@ -98,13 +98,13 @@ class ImageTest {
         Files.writeString(folder.resolve("small.yaml"), ArchiveTest.SCENARIO);
         Path logs = Files.createDirectory(folder.resolve("logs"));
         environment.put("BIPLANE_JAVA_OPTS", "-Xlog:class+load:file=logs/%p");
-        Unpacked.Ended ended = Unpacked.run(
-                folder, environment, inStage(command), "swarm", "small.yaml", "--seeds=1");
+        Unpacked.Ended ended =
+                Unpacked.run(folder, environment, inStage(command), "run", "small.yaml");
         assertThat(ended.code()).as(ended.text()).isZero();
-        assertThat(ended.text()).containsPattern("same in another process +1 of 1");
+        assertThat(ended.text()).contains("PASSED");
         try (Stream<Path> files = Files.list(logs)) {
             assertThat(files)
-                    .hasSize(2)
+                    .hasSize(1)
                     .allSatisfy(log -> assertThat(Files.readAllLines(log))
                             .anyMatch(line -> line.endsWith("cli.Main source: shared objects file"))
                             .as("the kernel's stand-in, which a cached original would displace")
