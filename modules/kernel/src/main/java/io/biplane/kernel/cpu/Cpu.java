@@ -25,8 +25,8 @@ import java.util.TreeMap;
  * of a machine that charges, what it sent before the charge has left already; from then on outputs
  * are always held until the task's end is known.
  *
- * <p>A long task is preempted: after each {@link Cores#TIME_SLICE_NANOS} of its work, whoever waits
- * for a core goes first.
+ * <p>A long task is preempted: after each {@link Cores#TIME_SLICE_NANOS} of its work, any task that
+ * waits for a core goes first.
  *
  * <p>A process may install a {@link Cores.Gate}. While the machine is overloaded, the tasks of
  * gated actors wait there, and get a core when no other task wants it.

@@ -55,7 +55,7 @@ final class SnapshotReceiver {
         private int writtenCount;
         /** While writing: since when the next write is awaited. */
         private long writingSinceNanos;
-        /** While writing: when the sender is told next that the transfer waits for the disk. */
+        /** While writing: when the next keep-alive goes to the sender. */
         private long keepAliveAtNanos;
 
         private long heardAtNanos;

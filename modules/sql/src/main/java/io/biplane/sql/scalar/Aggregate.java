@@ -74,7 +74,7 @@ public record Aggregate(
         return isOrdered() ? new Keeping(plain, kept) : plain;
     }
 
-    /** For who keeps one value at a time: tells of those twice as large as the last one told. */
+    /** For holders of one value at a time: reports each that is twice the last one reported. */
     private static Consumer<Object> whenGrown(Consumer<Object> kept) {
         long[] boundBytes = {Datums.SMALL_BYTES};
         return value -> {

@@ -190,7 +190,7 @@ final class SqlBinder {
                 .orElse(check);
     }
 
-    /** Results and failures are told apart by the names of their checks. */
+    /** Results and failures are identified by the names of their checks. */
     static void checkNames(List<Check> checks, ReadContext context) {
         Set<String> labels = new TreeSet<>();
         for (Check check : checks) {
