@@ -3,10 +3,14 @@ package io.biplane.base.codec;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Reads what {@link ByteWriter} wrote, in the same order. Every method throws
@@ -195,6 +199,37 @@ public class ByteReader {
 
     public final Key varKey() {
         return Key.wrap(varBytes());
+    }
+
+    public final Span span() {
+        return checkedSpan(key(), key());
+    }
+
+    public final Span varSpan() {
+        return checkedSpan(varKey(), varKey());
+    }
+
+    private Span checkedSpan(Key start, Key end) {
+        try {
+            return new Span(start, end);
+        } catch (IllegalArgumentException empty) {
+            throw malformed(String.valueOf(empty.getMessage()));
+        }
+    }
+
+    /** What {@link ByteWriter#list} wrote, as a list that the caller may change. */
+    public final <T> List<T> list(Supplier<? extends T> read) {
+        return list(1, read);
+    }
+
+    /** @param elementBytesMin see {@link #count} */
+    public final <T> List<T> list(int elementBytesMin, Supplier<? extends T> read) {
+        int count = count(elementBytesMin);
+        List<T> elements = new ArrayList<>(room(count));
+        for (int i = 0; i < count; i++) {
+            elements.add(read.get());
+        }
+        return elements;
     }
 
     public final Timestamp timestamp() {

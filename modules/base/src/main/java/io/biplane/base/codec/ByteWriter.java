@@ -2,10 +2,12 @@ package io.biplane.base.codec;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
@@ -198,6 +200,21 @@ public class ByteWriter {
 
     public final ByteWriter varKey(Key key) {
         return varBytes(key.bytes());
+    }
+
+    public final ByteWriter span(Span span) {
+        return key(span.start()).key(span.end());
+    }
+
+    public final ByteWriter varSpan(Span span) {
+        return varKey(span.start()).varKey(span.end());
+    }
+
+    /** The number of elements as a {@link #varint}, then what {@code write} writes for each. */
+    public final <T> ByteWriter list(Collection<T> elements, Consumer<? super T> write) {
+        varint(elements.size());
+        elements.forEach(write);
+        return this;
     }
 
     public final ByteWriter timestamp(Timestamp timestamp) {

@@ -42,6 +42,13 @@ public record Span(Key start, Key end) {
         return start.compareTo(other.end) < 0 && other.start.compareTo(end) < 0;
     }
 
+    /** The keys that both hold. The spans must {@linkplain #overlaps overlap}. */
+    public Span intersection(Span other) {
+        return new Span(
+                start.compareTo(other.start) < 0 ? other.start : start,
+                end.compareTo(other.end) > 0 ? other.end : end);
+    }
+
     /** Written out: a record's own goes by method handles, which are slow in a short run. */
     @Override
     public boolean equals(Object other) {

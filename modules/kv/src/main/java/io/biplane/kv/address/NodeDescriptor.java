@@ -5,7 +5,6 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -47,8 +46,7 @@ public record NodeDescriptor(
                 .text(address)
                 .clusterVersion(binary)
                 .i64(startedAtNanos)
-                .varint(locality.tiers().size());
-        locality.tiers().forEach(tier -> out.text(tier.key()).text(tier.value()));
+                .list(locality.tiers(), tier -> out.text(tier.key()).text(tier.value()));
         out.endSection(section);
     }
 
@@ -59,11 +57,7 @@ public record NodeDescriptor(
         String address = in.text();
         ClusterVersion binary = in.clusterVersion();
         long startedAtNanos = in.i64();
-        int count = in.count(2);
-        List<Locality.Tier> tiers = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            tiers.add(new Locality.Tier(in.text(), in.text()));
-        }
+        List<Locality.Tier> tiers = in.list(2, () -> new Locality.Tier(in.text(), in.text()));
         in.endSection(outer);
         return new NodeDescriptor(id, address, new Locality(tiers), binary, startedAtNanos);
     }

@@ -12,7 +12,6 @@ import io.biplane.kv.keys.TenantKeys;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -45,26 +44,14 @@ public record Protection(Timestamp at, List<Span> spans) {
     }
 
     public byte[] bytes() {
-        ByteWriter out = new ByteWriter(64).varint(FORMAT).timestamp(at).varint(spans.size());
-        spans.forEach(span -> out.varKey(span.start()).varKey(span.end()));
-        return out.toBytes();
+        ByteWriter out = new ByteWriter(64).varint(FORMAT).timestamp(at);
+        return out.list(spans, out::varSpan).toBytes();
     }
 
     /** @throws CorruptDataException if the record is malformed, or of a newer format */
     public static Protection read(byte[] record) {
         ByteReader in = new ByteReader(record);
         in.version(FORMAT);
-        Timestamp at = in.timestamp();
-        List<Span> spans = new ArrayList<>();
-        for (int left = in.count(SPAN_BYTES_MIN); left > 0; left--) {
-            Key start = in.varKey();
-            Key end = in.varKey();
-            if (start.compareTo(end) >= 0) {
-                throw new CorruptDataException(
-                        CorruptDataException.Reason.MALFORMED, "a protected span is empty");
-            }
-            spans.add(new Span(start, end));
-        }
-        return new Protection(at, spans);
+        return new Protection(in.timestamp(), in.list(SPAN_BYTES_MIN, in::varSpan));
     }
 }

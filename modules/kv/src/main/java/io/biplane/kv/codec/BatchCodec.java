@@ -7,7 +7,6 @@ import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
@@ -87,9 +86,9 @@ public final class BatchCodec {
             LockCodec.write(out, batch.locking());
         }
         if (!batch.observed().isEmpty()) {
-            out.varint(batch.observed().size());
-            batch.observed()
-                    .forEach(reading -> out.varint(reading.node().value()).timestamp(reading.at()));
+            out.list(
+                    batch.observed(),
+                    reading -> out.varint(reading.node().value()).timestamp(reading.at()));
         }
     }
 
@@ -97,8 +96,7 @@ public final class BatchCodec {
         if (request instanceof KvRequest.Get get) {
             out.u8(GET).varKey(get.key());
         } else if (request instanceof KvRequest.Scan scan) {
-            write(out.u8(SCAN), scan.span());
-            out.varint(scan.maxRows()).bool(scan.reverse());
+            out.u8(SCAN).varSpan(scan.span()).varint(scan.maxRows()).bool(scan.reverse());
         } else if (request instanceof KvRequest.Put put) {
             out.u8(PUT).varKey(put.key()).varBytes(put.value());
         } else if (request instanceof KvRequest.Delete delete) {
@@ -111,8 +109,7 @@ public final class BatchCodec {
                     .varBytes(put.expected())
                     .varBytes(put.value());
         } else if (request instanceof KvRequest.Refresh refresh) {
-            write(out.u8(REFRESH), refresh.span());
-            out.timestamp(refresh.since());
+            out.u8(REFRESH).varSpan(refresh.span()).timestamp(refresh.since());
         } else if (request instanceof KvRequest.Split split) {
             out.u8(SPLIT).varKey(split.key()).timestamp(split.enforcedUntil());
         } else if (request instanceof KvRequest.Unsplit unsplit) {
@@ -130,28 +127,36 @@ public final class BatchCodec {
         } else if (request instanceof KvRequest.Scatter scatter) {
             out.u8(SCATTER).varKey(scatter.key());
         } else if (request instanceof KvRequest.Feed feed) {
-            write(out.u8(FEED), feed.span());
-            out.timestamp(feed.after()).bool(feed.cursor().isPresent());
+            out.u8(FEED)
+                    .varSpan(feed.span())
+                    .timestamp(feed.after())
+                    .bool(feed.cursor().isPresent());
             feed.cursor().ifPresent(cursor -> write(out, cursor));
         } else if (request instanceof KvRequest.Export export) {
-            write(out.u8(EXPORT), export.span());
-            out.timestamp(export.after()).bool(export.allRevisions()).varint(export.maxBytes());
+            out.u8(EXPORT)
+                    .varSpan(export.span())
+                    .timestamp(export.after())
+                    .bool(export.allRevisions())
+                    .varint(export.maxBytes());
         } else if (request instanceof KvRequest.Ingest ingest) {
             VersionsCodec.write(out.u8(INGEST), ingest.versions());
             out.bool(ingest.keepsTimestamps());
         } else if (request instanceof KvRequest.Clear clear) {
-            write(out.u8(CLEAR), clear.span());
-            out.timestamp(clear.collectedUpTo()).bool(clear.raisesThreshold());
+            out.u8(CLEAR)
+                    .varSpan(clear.span())
+                    .timestamp(clear.collectedUpTo())
+                    .bool(clear.raisesThreshold());
         } else if (request instanceof KvRequest.Revert revert) {
-            write(out.u8(REVERT), revert.span());
-            out.timestamp(revert.to()).timestamp(revert.historyFrom());
+            out.u8(REVERT)
+                    .varSpan(revert.span())
+                    .timestamp(revert.to())
+                    .timestamp(revert.historyFrom());
         } else if (request instanceof KvRequest.Fence fence) {
-            write(out.u8(FENCE), fence.span());
-            out.varint(fence.epoch());
+            out.u8(FENCE).varSpan(fence.span()).varint(fence.epoch());
         } else if (request instanceof KvRequest.Probe probe) {
             LockCodec.writeEdges(TxnCodec.write(out.u8(PROBE), probe.txn()), probe.waiters());
         } else if (request instanceof KvRequest.QueryLocks query) {
-            write(out.u8(QUERY_LOCKS), query.span());
+            out.u8(QUERY_LOCKS).varSpan(query.span());
         } else if (request instanceof KvRequest.OfTxn ofTxn) {
             TxnCodec.write(out, ofTxn);
         } else {
@@ -165,10 +170,6 @@ public final class BatchCodec {
 
     static TxnId readId(ByteReader in) {
         return new TxnId(in.varint32(), in.signedVarint(), in.varint());
-    }
-
-    static void write(ByteWriter out, Span span) {
-        out.varKey(span.start()).varKey(span.end());
     }
 
     /** Reads what {@link #write(ByteWriter, BatchRequest)} wrote. */
@@ -199,10 +200,9 @@ public final class BatchCodec {
         Optional<TxnMeta> meta =
                 (flags & HAS_META) != 0 ? Optional.of(TxnCodec.readMeta(in)) : Optional.empty();
         Locking locking = (flags & HAS_LOCKING) != 0 ? LockCodec.readLocking(in) : Locking.NONE;
-        List<ObservedTimestamp> observed = new ArrayList<>();
-        for (int left = (flags & HAS_OBSERVED) != 0 ? in.count(2) : 0; left > 0; left--) {
-            observed.add(new ObservedTimestamp(new NodeId(in.varint32()), in.timestamp()));
-        }
+        List<ObservedTimestamp> observed = (flags & HAS_OBSERVED) != 0
+                ? in.list(2, () -> new ObservedTimestamp(new NodeId(in.varint32()), in.timestamp()))
+                : List.of();
         return new BatchRequest(
                 tenant,
                 txn,
@@ -221,13 +221,13 @@ public final class BatchCodec {
         int kind = in.u8();
         return switch (kind) {
             case GET -> new KvRequest.Get(in.varKey());
-            case SCAN -> new KvRequest.Scan(readSpan(in), in.varint32(), in.bool());
+            case SCAN -> new KvRequest.Scan(in.varSpan(), in.varint32(), in.bool());
             case PUT -> new KvRequest.Put(in.varKey(), in.varBytes());
             case DELETE -> new KvRequest.Delete(in.varKey());
             case PUT_IF_ABSENT -> new KvRequest.PutIfAbsent(in.varKey(), in.varBytes());
             case CONDITIONAL_PUT ->
                 new KvRequest.ConditionalPut(in.varKey(), in.varBytes(), in.varBytes());
-            case REFRESH -> new KvRequest.Refresh(readSpan(in), in.timestamp());
+            case REFRESH -> new KvRequest.Refresh(in.varSpan(), in.timestamp());
             case SPLIT -> new KvRequest.Split(in.varKey(), in.timestamp());
             case RANGE_STATS -> new KvRequest.RangeStats(in.varKey());
             case UNSPLIT -> new KvRequest.Unsplit(in.varKey());
@@ -239,22 +239,18 @@ public final class BatchCodec {
             case SCATTER -> new KvRequest.Scatter(in.varKey());
             case FEED ->
                 new KvRequest.Feed(
-                        readSpan(in),
+                        in.varSpan(),
                         in.timestamp(),
                         in.bool() ? Optional.of(readId(in)) : Optional.empty());
             case EXPORT ->
-                new KvRequest.Export(readSpan(in), in.timestamp(), in.bool(), in.varint32());
+                new KvRequest.Export(in.varSpan(), in.timestamp(), in.bool(), in.varint32());
             case INGEST -> new KvRequest.Ingest(VersionsCodec.read(in), in.bool());
-            case CLEAR -> new KvRequest.Clear(readSpan(in), in.timestamp(), in.bool());
-            case REVERT -> new KvRequest.Revert(readSpan(in), in.timestamp(), in.timestamp());
-            case FENCE -> new KvRequest.Fence(readSpan(in), in.varint());
+            case CLEAR -> new KvRequest.Clear(in.varSpan(), in.timestamp(), in.bool());
+            case REVERT -> new KvRequest.Revert(in.varSpan(), in.timestamp(), in.timestamp());
+            case FENCE -> new KvRequest.Fence(in.varSpan(), in.varint());
             case PROBE -> new KvRequest.Probe(TxnCodec.readMeta(in), LockCodec.readEdges(in));
-            case QUERY_LOCKS -> new KvRequest.QueryLocks(readSpan(in));
+            case QUERY_LOCKS -> new KvRequest.QueryLocks(in.varSpan());
             default -> TxnCodec.readRequest(kind, in);
         };
-    }
-
-    static Span readSpan(ByteReader in) {
-        return new Span(in.varKey(), in.varKey());
     }
 }

@@ -9,10 +9,8 @@ import io.biplane.kv.api.WaitEdge;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Bytes of the lists and options that concern locks. */
 @NullMarked
@@ -31,49 +29,36 @@ final class LockCodec {
     }
 
     static void writeHolders(ByteWriter out, List<TxnMeta> holders) {
-        out.varint(holders.size());
-        holders.forEach(holder -> TxnCodec.write(out, holder));
+        out.list(holders, holder -> TxnCodec.write(out, holder));
     }
 
     static List<TxnMeta> readHolders(ByteReader in) {
-        return readList(in, () -> TxnCodec.readMeta(in));
+        return in.list(() -> TxnCodec.readMeta(in));
     }
 
     static void writeEdges(ByteWriter out, List<WaitEdge> edges) {
-        out.varint(edges.size());
-        edges.forEach(edge -> BatchCodec.write(TxnCodec.write(out, edge.waiter()), edge.holder()));
+        out.list(
+                edges, edge -> BatchCodec.write(TxnCodec.write(out, edge.waiter()), edge.holder()));
     }
 
     static List<WaitEdge> readEdges(ByteReader in) {
-        return readList(in, () -> new WaitEdge(TxnCodec.readMeta(in), BatchCodec.readId(in)));
+        return in.list(() -> new WaitEdge(TxnCodec.readMeta(in), BatchCodec.readId(in)));
     }
 
     static void writeStates(ByteWriter out, List<LockState> locks) {
-        out.varint(locks.size());
-        for (LockState lock : locks) {
+        out.list(locks, lock -> {
             out.varKey(lock.key()).bool(lock.txn().isPresent());
             lock.txn().ifPresent(id -> BatchCodec.write(out, id));
             out.bool(lock.isExclusive()).bool(lock.isGranted()).varint(lock.durationNanos());
-        }
+        });
     }
 
     static List<LockState> readStates(ByteReader in) {
-        return readList(
-                in,
-                () -> new LockState(
-                        in.varKey(),
-                        in.bool() ? Optional.of(BatchCodec.readId(in)) : Optional.empty(),
-                        in.bool(),
-                        in.bool(),
-                        in.varint()));
-    }
-
-    private static <T> List<T> readList(ByteReader in, Supplier<T> element) {
-        int count = in.count(1);
-        List<T> list = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            list.add(element.get());
-        }
-        return list;
+        return in.list(() -> new LockState(
+                in.varKey(),
+                in.bool() ? Optional.of(BatchCodec.readId(in)) : Optional.empty(),
+                in.bool(),
+                in.bool(),
+                in.varint()));
     }
 }

@@ -34,8 +34,7 @@ public final class RangeCodec {
 
     public static void write(ByteWriter out, RangeDescriptor descriptor) {
         out.i64(descriptor.id().value())
-                .key(descriptor.span().start())
-                .key(descriptor.span().end())
+                .span(descriptor.span())
                 .i64(descriptor.generation())
                 .i64(descriptor.nextReplicaId())
                 .i32(descriptor.replicas().size());
@@ -53,7 +52,7 @@ public final class RangeCodec {
 
     public static RangeDescriptor readDescriptor(ByteReader in) {
         RangeId id = new RangeId(in.i64());
-        Span span = new Span(in.key(), in.key());
+        Span span = in.span();
         long generation = in.i64();
         long nextReplicaId = in.i64();
         int count = in.count32(REPLICA_BYTES);

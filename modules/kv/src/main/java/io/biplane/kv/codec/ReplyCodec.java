@@ -69,8 +69,8 @@ public final class ReplyCodec {
             write(out, elsewhere.descriptor());
             writeNode(out, elsewhere.holder());
         } else if (reply instanceof BatchReply.RangeKeyMismatch mismatch) {
-            out.u8(RANGE_KEY_MISMATCH).varint(mismatch.known().size());
-            mismatch.known().forEach(descriptor -> RangeCodec.write(out, descriptor));
+            out.u8(RANGE_KEY_MISMATCH)
+                    .list(mismatch.known(), descriptor -> RangeCodec.write(out, descriptor));
         } else if (reply instanceof BatchReply.ConditionFailed failed) {
             out.u8(CONDITION_FAILED).varKey(failed.key());
             writeValue(out, failed.actual());
@@ -118,10 +118,7 @@ public final class ReplyCodec {
         if (response instanceof KvResponse.Value value) {
             writeValue(out.u8(VALUE), value.value());
         } else if (response instanceof KvResponse.Rows rows) {
-            out.u8(ROWS).varint(rows.rows().size());
-            for (KvResponse.Row row : rows.rows()) {
-                out.varKey(row.key()).varBytes(row.value());
-            }
+            out.u8(ROWS).list(rows.rows(), row -> out.varKey(row.key()).varBytes(row.value()));
             writeResume(out, rows.resume());
         } else if (response instanceof KvResponse.Versions page) {
             VersionsCodec.write(out.u8(VERSIONS), page.versions());
@@ -185,7 +182,9 @@ public final class ReplyCodec {
             case NOT_LEASE_HOLDER ->
                 new BatchReply.NotLeaseHolder(
                         new RangeId(in.varint()), readDescriptor(in), readNode(in));
-            case RANGE_KEY_MISMATCH -> readMismatch(in);
+            case RANGE_KEY_MISMATCH ->
+                new BatchReply.RangeKeyMismatch(
+                        in.list(DESCRIPTOR_BYTES_MIN, () -> RangeCodec.readDescriptor(in)));
             case CONDITION_FAILED -> new BatchReply.ConditionFailed(in.varKey(), readValue(in));
             case REFRESH_FAILED -> new BatchReply.RefreshFailed(in.varKey(), in.timestamp());
             case DEADLINE_EXCEEDED -> new BatchReply.DeadlineExceeded(in.timestamp());
@@ -220,20 +219,14 @@ public final class ReplyCodec {
         return new BatchReply.Ok(responses, at);
     }
 
-    private static BatchReply.RangeKeyMismatch readMismatch(ByteReader in) {
-        int count = in.count(DESCRIPTOR_BYTES_MIN);
-        List<RangeDescriptor> known = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            known.add(RangeCodec.readDescriptor(in));
-        }
-        return new BatchReply.RangeKeyMismatch(known);
-    }
-
     private static KvResponse readResponse(ByteReader in) {
         int kind = in.u8();
         return switch (kind) {
             case VALUE -> new KvResponse.Value(readValue(in));
-            case ROWS -> readRows(in);
+            case ROWS ->
+                new KvResponse.Rows(
+                        in.list(2, () -> new KvResponse.Row(in.varKey(), in.varBytes())),
+                        readResume(in));
             case VERSIONS ->
                 new KvResponse.Versions(
                         VersionsCodec.read(in), readResume(in), in.timestamp(), in.varint32());
@@ -264,15 +257,6 @@ public final class ReplyCodec {
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no response of kind " + kind);
         };
-    }
-
-    private static KvResponse.Rows readRows(ByteReader in) {
-        int count = in.count(2);
-        List<KvResponse.Row> rows = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            rows.add(new KvResponse.Row(in.varKey(), in.varBytes()));
-        }
-        return new KvResponse.Rows(rows, readResume(in));
     }
 
     private static Optional<Key> readResume(ByteReader in) {

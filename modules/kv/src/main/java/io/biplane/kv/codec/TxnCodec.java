@@ -4,15 +4,11 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.base.key.Key;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.api.TxnRecord;
 
 import org.jspecify.annotations.NullMarked;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /** Bytes of a transaction's identity, record and requests. The first two are also stored. */
 @NullMarked
@@ -39,11 +35,11 @@ public final class TxnCodec {
     }
 
     public static ByteWriter write(ByteWriter out, TxnRecord record) {
-        write(out, record.txn())
+        return write(out, record.txn())
                 .constant(record.status())
                 .timestamp(record.at())
-                .timestamp(record.lastActive());
-        return write(out, record.writes());
+                .timestamp(record.lastActive())
+                .list(record.writes(), out::varKey);
     }
 
     public static TxnRecord readRecord(ByteReader in) {
@@ -52,29 +48,14 @@ public final class TxnCodec {
                 in.constant(TxnRecord.Status.values()),
                 in.timestamp(),
                 in.timestamp(),
-                readKeys(in));
-    }
-
-    private static ByteWriter write(ByteWriter out, List<Key> keys) {
-        out.varint(keys.size());
-        keys.forEach(out::varKey);
-        return out;
-    }
-
-    private static List<Key> readKeys(ByteReader in) {
-        int count = in.count(1);
-        List<Key> keys = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            keys.add(in.varKey());
-        }
-        return keys;
+                in.list(in::varKey));
     }
 
     static void write(ByteWriter out, KvRequest.OfTxn request) {
         if (request instanceof KvRequest.Heartbeat heartbeat) {
             write(out.u8(HEARTBEAT), heartbeat.txn());
         } else if (request instanceof KvRequest.Stage stage) {
-            write(write(out.u8(STAGE), stage.txn()), stage.writes());
+            write(out.u8(STAGE), stage.txn()).list(stage.writes(), out::varKey);
         } else if (request instanceof KvRequest.End end) {
             write(out.u8(END), end.txn()).timestamp(end.commitAt());
         } else if (request instanceof KvRequest.Push push) {
@@ -89,8 +70,7 @@ public final class TxnCodec {
             BatchCodec.write(out.u8(QUERY_INTENT).varKey(query.key()), query.txn());
             out.timestamp(query.at());
         } else if (request instanceof KvRequest.Resolve resolve) {
-            BatchCodec.write(out.u8(RESOLVE), resolve.span());
-            BatchCodec.write(out, resolve.txn());
+            BatchCodec.write(out.u8(RESOLVE).varSpan(resolve.span()), resolve.txn());
             out.timestamp(resolve.commitAt());
         } else {
             throw InvariantViolation.noCase(request);
@@ -100,7 +80,7 @@ public final class TxnCodec {
     static KvRequest readRequest(int kind, ByteReader in) {
         return switch (kind) {
             case HEARTBEAT -> new KvRequest.Heartbeat(readMeta(in));
-            case STAGE -> new KvRequest.Stage(readMeta(in), readKeys(in));
+            case STAGE -> new KvRequest.Stage(readMeta(in), in.list(in::varKey));
             case END -> new KvRequest.End(readMeta(in), in.timestamp());
             case PUSH -> new KvRequest.Push(readMeta(in), in.bool());
             case RECOVER -> new KvRequest.Recover(readMeta(in), in.timestamp(), in.bool());
@@ -108,8 +88,7 @@ public final class TxnCodec {
             case QUERY_INTENT ->
                 new KvRequest.QueryIntent(in.varKey(), BatchCodec.readId(in), in.timestamp());
             case RESOLVE ->
-                new KvRequest.Resolve(
-                        BatchCodec.readSpan(in), BatchCodec.readId(in), in.timestamp());
+                new KvRequest.Resolve(in.varSpan(), BatchCodec.readId(in), in.timestamp());
             default ->
                 throw new CorruptDataException(
                         CorruptDataException.Reason.MALFORMED, "no request of kind " + kind);

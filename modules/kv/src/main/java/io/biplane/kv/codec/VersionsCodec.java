@@ -6,7 +6,6 @@ import io.biplane.kv.api.KeyVersion;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,24 +18,20 @@ final class VersionsCodec {
     private VersionsCodec() {}
 
     static void write(ByteWriter out, List<KeyVersion> versions) {
-        out.varint(versions.size());
-        for (KeyVersion version : versions) {
+        out.list(versions, version -> {
             out.varKey(version.key())
                     .timestamp(version.at())
                     .bool(version.value().isPresent());
             version.value().ifPresent(out::varBytes);
-        }
+        });
     }
 
     static List<KeyVersion> read(ByteReader in) {
-        int count = in.count(VERSION_BYTES_MIN);
-        List<KeyVersion> versions = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            versions.add(new KeyVersion(
-                    in.varKey(),
-                    in.timestamp(),
-                    in.bool() ? Optional.of(in.varBytes()) : Optional.empty()));
-        }
-        return versions;
+        return in.list(
+                VERSION_BYTES_MIN,
+                () -> new KeyVersion(
+                        in.varKey(),
+                        in.timestamp(),
+                        in.bool() ? Optional.of(in.varBytes()) : Optional.empty()));
     }
 }

@@ -8,7 +8,6 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.KeyPrinter;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +69,7 @@ public final class Frontier {
         behind.forEach(this::remove);
         for (Entry entry : behind) {
             Span whole = entry.span();
-            Span raised = intersection(whole, span);
+            Span raised = whole.intersection(span);
             if (!whole.start().equals(raised.start())) {
                 add(new Entry(new Span(whole.start(), raised.start()), entry.at()));
             }
@@ -90,25 +89,19 @@ public final class Frontier {
     /** The entries in key order, cut to a span. */
     public List<Entry> entries(Span within) {
         return overlapping(within).stream()
-                .map(entry -> new Entry(intersection(entry.span(), within), entry.at()))
+                .map(entry -> new Entry(entry.span().intersection(within), entry.at()))
                 .toList();
     }
 
     /** Writes what {@link #read} reads. The enclosing record carries the format version. */
     public void write(ByteWriter out) {
-        out.varint(entries.size());
-        for (Entry entry : entries.values()) {
-            out.varKey(entry.span().start()).varKey(entry.span().end()).timestamp(entry.at());
-        }
+        out.list(entries.values(), entry -> out.varSpan(entry.span()).timestamp(entry.at()));
     }
 
     public static Frontier read(ByteReader in) {
         try {
-            List<Entry> stored = new ArrayList<>();
-            for (int left = in.count(ENTRY_BYTES_MIN); left > 0; left--) {
-                stored.add(new Entry(new Span(in.varKey(), in.varKey()), in.timestamp()));
-            }
-            return new Frontier(stored);
+            return new Frontier(
+                    in.list(ENTRY_BYTES_MIN, () -> new Entry(in.varSpan(), in.timestamp())));
         } catch (IllegalArgumentException invalid) {
             throw new CorruptDataException(
                     CorruptDataException.Reason.MALFORMED, String.valueOf(invalid.getMessage()));
@@ -121,12 +114,6 @@ public final class Frontier {
                 ? first.getKey()
                 : span.start();
         return entries.subMap(from, span.end()).values();
-    }
-
-    private static Span intersection(Span a, Span b) {
-        return new Span(
-                a.start().compareTo(b.start()) > 0 ? a.start() : b.start(),
-                a.end().compareTo(b.end()) < 0 ? a.end() : b.end());
     }
 
     /** Adds an entry, merged with adjacent ones of the same timestamp. */

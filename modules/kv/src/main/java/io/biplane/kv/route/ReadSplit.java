@@ -140,19 +140,14 @@ final class ReadSplit {
 
     private static KvRequest piece(Item item, Span range) {
         if (item.request instanceof KvRequest.Scan scan) {
-            Span span = cut(item.left.orElseThrow(), range);
+            Span span = item.left.orElseThrow().intersection(range);
             return new KvRequest.Scan(span, scan.maxRows() - item.rows.size(), scan.reverse());
         }
         if (item.request instanceof KvRequest.Refresh refresh) {
-            return new KvRequest.Refresh(cut(item.left.orElseThrow(), range), refresh.since());
+            return new KvRequest.Refresh(
+                    item.left.orElseThrow().intersection(range), refresh.since());
         }
         return item.request;
-    }
-
-    private static Span cut(Span span, Span range) {
-        Key start = span.start().compareTo(range.start()) < 0 ? range.start() : span.start();
-        Key end = span.end().compareTo(range.end()) > 0 ? range.end() : span.end();
-        return new Span(start, end);
     }
 
     /** Takes in the answer to a part. */

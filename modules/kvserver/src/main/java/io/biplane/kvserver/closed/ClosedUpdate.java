@@ -8,7 +8,6 @@ import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -32,16 +31,15 @@ public record ClosedUpdate(Timestamp closed, List<Position> ranges) implements W
     }
 
     private void write(WireWriter out) {
-        out.timestamp(closed).varint(ranges.size());
-        ranges.forEach(each -> out.varint(each.range().value()).varint(each.leaseIndex()));
+        out.timestamp(closed)
+                .list(ranges, each -> out.varint(each.range().value()).varint(each.leaseIndex()));
     }
 
     private static ClosedUpdate read(WireReader in) {
-        Timestamp closed = in.timestamp();
-        List<Position> ranges = new ArrayList<>();
-        for (int left = in.count(POSITION_BYTES_MIN); left > 0; left--) {
-            ranges.add(new Position(new RangeId(in.varint()), in.varint()));
-        }
-        return new ClosedUpdate(closed, ranges);
+        return new ClosedUpdate(
+                in.timestamp(),
+                in.list(
+                        POSITION_BYTES_MIN,
+                        () -> new Position(new RangeId(in.varint()), in.varint())));
     }
 }

@@ -29,7 +29,6 @@ import io.biplane.raft.message.RaftMessage.VoteReply;
 import io.biplane.raft.message.RaftMessage.VoteRequest;
 import io.biplane.raft.message.RaftMessage.Wake;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -202,11 +201,7 @@ public final class RaftMessageCodec {
         long previousIndex = in.varint();
         long previousTerm = in.varint();
         long commitIndex = in.varint();
-        int count = in.count(ENTRY_BYTES_MIN);
-        List<Entry> entries = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            entries.add(PayloadCodec.readEntry(in));
-        }
+        List<Entry> entries = in.list(ENTRY_BYTES_MIN, () -> PayloadCodec.readEntry(in));
         return new AppendRequest(
                 from,
                 to,

@@ -12,9 +12,7 @@ import io.biplane.kvserver.gossip.GossipProtocol.Seen;
 import io.biplane.kvserver.gossip.GossipProtocol.Sender;
 import io.biplane.kvserver.liveness.LivenessRecord;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** Bytes of what nodes gossip. */
 public final class GossipWire {
@@ -36,12 +34,12 @@ public final class GossipWire {
     private static void write(Exchange exchange, WireWriter out) {
         write(exchange.from(), out);
         writeRecords(exchange.liveness(), out);
-        out.varint(exchange.descriptors().size());
-        exchange.descriptors()
-                .forEach(seen -> out.varint(seen.node().value()).i64(seen.startedAtNanos()));
-        out.varint(exchange.stores().size());
-        exchange.stores()
-                .forEach(store -> out.varint(store.node().value())
+        out.list(
+                exchange.descriptors(),
+                seen -> out.varint(seen.node().value()).i64(seen.startedAtNanos()));
+        out.list(
+                exchange.stores(),
+                store -> out.varint(store.node().value())
                         .timestamp(store.at())
                         .varint(store.leases())
                         .varint(store.replicas()));
@@ -55,12 +53,12 @@ public final class GossipWire {
         return new Exchange(
                 readSender(in),
                 readRecords(in),
-                readAll(in, 9, each -> new Seen(new NodeId(each.varint32()), each.i64())),
+                in.list(9, () -> new Seen(new NodeId(in.varint32()), in.i64())),
                 in.atEnd() ? List.of() : readStores(in));
     }
 
     private static List<StoreCapacity> readStores(WireReader in) {
-        List<StoreCapacity> stores = readAll(in, 3, GossipWire::readStore);
+        List<StoreCapacity> stores = in.list(3, () -> readStore(in));
         if (!in.atEnd()) {
             stores.replaceAll(store -> new StoreCapacity(
                     store.node(), store.at(), store.leases(), store.replicas(), in.varint32()));
@@ -76,36 +74,23 @@ public final class GossipWire {
     private static void write(News news, WireWriter out) {
         write(news.from(), out);
         writeRecords(news.liveness(), out);
-        out.varint(news.descriptors().size());
-        news.descriptors().forEach(each -> each.write(out));
-        out.varint(news.wanted().size());
-        news.wanted().forEach(node -> out.varint(node.value()));
+        out.list(news.descriptors(), each -> each.write(out));
+        out.list(news.wanted(), node -> out.varint(node.value()));
     }
 
     private static News readNews(WireReader in) {
         return new News(
                 readSender(in),
                 readRecords(in),
-                readAll(in, 2, NodeDescriptor::read),
-                readAll(in, 1, each -> new NodeId(each.varint32())));
+                in.list(2, () -> NodeDescriptor.read(in)),
+                in.list(() -> new NodeId(in.varint32())));
     }
 
     private static void writeRecords(List<LivenessRecord> records, WireWriter out) {
-        out.varint(records.size());
-        records.forEach(record -> out.varBytes(record.bytes()));
+        out.list(records, record -> out.varBytes(record.bytes()));
     }
 
     private static List<LivenessRecord> readRecords(WireReader in) {
-        return readAll(in, 1, each -> LivenessRecord.read(each.varBytes(), RecordFormat.NEWEST));
-    }
-
-    private static <T> List<T> readAll(
-            WireReader in, int elementBytesMin, Function<WireReader, T> element) {
-        int count = in.count(elementBytesMin);
-        List<T> all = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            all.add(element.apply(in));
-        }
-        return all;
+        return in.list(() -> LivenessRecord.read(in.varBytes(), RecordFormat.NEWEST));
     }
 }

@@ -27,7 +27,6 @@ import io.biplane.raft.membership.Configuration;
 import io.biplane.raft.message.RaftMessage.InstallSnapshot;
 import io.biplane.storage.engine.WriteBatchCodec;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -113,10 +112,7 @@ public final class SnapshotWire {
     }
 
     private static void write(List<ReplicaId> replicas, WireWriter out) {
-        out.varint(replicas.size());
-        for (ReplicaId replica : replicas) {
-            out.varint(replica.value());
-        }
+        out.list(replicas, replica -> out.varint(replica.value()));
     }
 
     private static Parcel read(WireReader in) {
@@ -163,11 +159,6 @@ public final class SnapshotWire {
     }
 
     private static List<ReplicaId> readReplicas(WireReader in) {
-        int count = in.count(1);
-        List<ReplicaId> replicas = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            replicas.add(new ReplicaId(in.varint()));
-        }
-        return replicas;
+        return in.list(() -> new ReplicaId(in.varint()));
     }
 }

@@ -83,10 +83,10 @@ public final class WriteBatchCodec {
             out.timestamp(remove.at());
         } else if (operation instanceof WriteOperation.Clear clear) {
             out.u8(CLEAR);
-            write(out, clear.span());
+            out.span(clear.span());
         } else if (operation instanceof WriteOperation.CollectGarbage collect) {
             out.u8(COLLECT_GARBAGE);
-            write(out, collect.span());
+            out.span(collect.span());
             out.timestamp(collect.threshold());
         } else if (operation instanceof WriteOperation.PutLocal put) {
             out.u8(PUT_LOCAL);
@@ -97,7 +97,7 @@ public final class WriteBatchCodec {
             out.bytes(remove.key().bytes());
         } else if (operation instanceof WriteOperation.ClearLocals clear) {
             out.u8(CLEAR_LOCALS);
-            write(out, clear.span());
+            out.span(clear.span());
         } else if (operation instanceof WriteOperation.Import load) {
             out.u8(IMPORT);
             write(out, load.snapshot());
@@ -111,11 +111,11 @@ public final class WriteBatchCodec {
         return switch (kind) {
             case PUT, TOMBSTONE -> new WriteOperation.Put(readVersion(in, kind));
             case REMOVE -> new WriteOperation.Remove(in.key(), in.timestamp());
-            case CLEAR -> new WriteOperation.Clear(readSpan(in));
-            case COLLECT_GARBAGE -> new WriteOperation.CollectGarbage(readSpan(in), in.timestamp());
+            case CLEAR -> new WriteOperation.Clear(in.span());
+            case COLLECT_GARBAGE -> new WriteOperation.CollectGarbage(in.span(), in.timestamp());
             case PUT_LOCAL -> new WriteOperation.PutLocal(in.key(), in.bytes());
             case REMOVE_LOCAL -> new WriteOperation.RemoveLocal(in.key());
-            case CLEAR_LOCALS -> new WriteOperation.ClearLocals(readSpan(in));
+            case CLEAR_LOCALS -> new WriteOperation.ClearLocals(in.span());
             case IMPORT -> new WriteOperation.Import(readSnapshot(in));
             default ->
                 throw new CorruptDataException(
@@ -169,23 +169,14 @@ public final class WriteBatchCodec {
 
     private static void write(ByteWriter out, List<Span> spans) {
         out.i32(spans.size());
-        spans.forEach(span -> write(out, span));
+        spans.forEach(out::span);
     }
 
     private static List<Span> readSpans(ByteReader in) {
         List<Span> spans = new ArrayList<>();
         for (int left = in.count32(TWO_LENGTHS); left > 0; left--) {
-            spans.add(readSpan(in));
+            spans.add(in.span());
         }
         return spans;
-    }
-
-    private static void write(ByteWriter out, Span span) {
-        out.bytes(span.start().bytes());
-        out.bytes(span.end().bytes());
-    }
-
-    private static Span readSpan(ByteReader in) {
-        return new Span(in.key(), in.key());
     }
 }

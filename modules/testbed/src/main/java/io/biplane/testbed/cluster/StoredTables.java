@@ -89,7 +89,7 @@ public final class StoredTables {
                 .flatMap(range -> cluster
                         .invariants()
                         .contents()
-                        .versions(range, overlap(span, range.span()))
+                        .versions(range, span.intersection(range.span()))
                         .orElse(List.of())
                         .stream());
     }
@@ -100,7 +100,7 @@ public final class StoredTables {
         cluster.ranges(span)
                 .forEach(range -> cluster.invariants()
                         .contents()
-                        .values(range, overlap(span, range.span()))
+                        .values(range, span.intersection(range.span()))
                         .ifPresent(values::putAll));
         return values;
     }
@@ -125,19 +125,13 @@ public final class StoredTables {
         return cluster.ranges(span).stream()
                 .allMatch(range -> cluster.invariants()
                         .contents()
-                        .versions(range, overlap(span, range.span()))
+                        .versions(range, span.intersection(range.span()))
                         .isPresent());
     }
 
     /** Whether the list of virtual clusters is {@linkplain #isReadable readable}. */
     public boolean hasCatalog() {
         return isReadable(SystemTables.tenants());
-    }
-
-    private static Span overlap(Span one, Span other) {
-        return new Span(
-                Collections.max(List.of(one.start(), other.start())),
-                Collections.min(List.of(one.end(), other.end())));
     }
 
     /** The table that holds a key. */
