@@ -1,5 +1,6 @@
 package io.biplane.bench.sql;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.random.SimRandom;
 import io.biplane.bench.figure.Figure;
@@ -12,7 +13,6 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.codec.EncodedPlan;
 import io.biplane.sql.codec.PlanCodec;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.flow.FlowPort;
 import io.biplane.sql.parse.ParsedStatement;
 import io.biplane.sql.parse.SqlParser;

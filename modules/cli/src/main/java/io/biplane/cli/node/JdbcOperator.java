@@ -1,11 +1,11 @@
 package io.biplane.cli.node;
 
+import io.biplane.base.async.Promise;
 import io.biplane.checker.history.Visible;
 import io.biplane.cli.workload.PostgresUrl;
 import io.biplane.kernel.pace.WallClock;
 import io.biplane.runner.admin.NodeAdmin;
 import io.biplane.search.process.CommandFailure;
-import io.biplane.sql.exec.Promise;
 
 import java.io.PrintStream;
 import java.sql.Connection;
@@ -93,7 +93,7 @@ final class JdbcOperator implements NodeAdmin.Operator, AutoCloseable {
     @Override
     public Promise<?> sleep(Duration delay) {
         WallClock.system().await(delay.toNanos());
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     @Override

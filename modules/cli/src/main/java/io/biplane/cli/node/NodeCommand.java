@@ -1,5 +1,6 @@
 package io.biplane.cli.node;
 
+import io.biplane.base.async.Promise;
 import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.workload.PostgresUrl;
@@ -9,7 +10,6 @@ import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
 import io.biplane.settings.registry.SettingText;
-import io.biplane.sql.exec.Promise;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,5 +1,7 @@
 package io.biplane.gateway.console;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
 import io.biplane.gateway.console.ConsoleCommand.Answer;
 import io.biplane.kernel.sim.Simulation;
@@ -10,7 +12,6 @@ import io.biplane.runner.admin.NodeAdmin;
 import io.biplane.runner.admin.ResultTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -140,8 +141,8 @@ final class NodeOperations {
 
         @Override
         public Promise<?> sleep(Duration delay) {
-            Promise<Boolean> woken = Promise.pending();
-            simulation.after(delay.toNanos(), () -> woken.complete(true));
+            Promise<Unit> woken = Promise.pending();
+            simulation.after(delay.toNanos(), () -> woken.complete(Unit.UNIT));
             return woken;
         }
 

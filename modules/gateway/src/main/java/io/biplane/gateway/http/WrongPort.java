@@ -1,8 +1,8 @@
 package io.biplane.gateway.http;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.pgwire.LoginRequest;
 import io.biplane.sqlserver.pgwire.NodePort;
 import io.biplane.sqlserver.pgwire.SessionPort;

@@ -2,6 +2,7 @@ package io.biplane.integration.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -23,7 +24,6 @@ import io.biplane.recovery.source.SourceUri;
 import io.biplane.recovery.source.StreamPlan;
 import io.biplane.recovery.source.StreamStatus;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -303,8 +303,8 @@ class ProducerTest extends BackupCluster {
         probe.get(context -> root(context).create("other", Optional.empty(), Optional.empty()));
 
         for (int i = 0; i < 2; i++) {
-            probe.get(context -> root(context).complete(completed.id(), true).map(any -> true));
-            probe.get(context -> root(context).complete(canceled.id(), false).map(any -> true));
+            probe.get(context -> root(context).complete(completed.id(), true).unit());
+            probe.get(context -> root(context).complete(canceled.id(), false).unit());
         }
         run("system", "ALTER VIRTUAL CLUSTER other STOP SERVICE", "DROP VIRTUAL CLUSTER other");
         test.runFor(3);

@@ -6,6 +6,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.integration.fixture.TestCluster;
@@ -14,7 +16,6 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.CoordinatorPort;
@@ -99,9 +100,8 @@ final class SourceProbe {
 
     /** The error of a call that must fail. */
     SqlError error(Function<ControlContext, Promise<?>> call) {
-        Promise.Outcome<Boolean> outcome =
-                outcome(context -> call.apply(context).map(any -> true));
+        Promise.Outcome<Unit> outcome = outcome(context -> call.apply(context).unit());
         assertThat(outcome).isInstanceOf(Promise.Failure.class);
-        return ((Promise.Failure<Boolean>) outcome).error();
+        return SqlError.from(((Promise.Failure<Unit>) outcome).error());
     }
 }

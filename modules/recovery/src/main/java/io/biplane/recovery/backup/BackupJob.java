@@ -1,11 +1,12 @@
 package io.biplane.recovery.backup;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.format.Counts;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Transactions;
@@ -56,7 +57,7 @@ public final class BackupJob implements ScheduledJobType {
                                 .<JobEnd>map(done -> new JobEnd.Succeeded(
                                         state.result().encode(),
                                         transaction -> finish(job, transaction, plan, state)))))
-                .recover(error -> Promise.failed(withHint(error, plan)));
+                .recover(SqlError.class, error -> Promise.failed(withHint(error, plan)));
     }
 
     /**
@@ -131,23 +132,23 @@ public final class BackupJob implements ScheduledJobType {
      * if the manifest may have been sent, because it can arrive after any look at the folder.
      */
     @Override
-    public Promise<Boolean> revert(JobContext job) {
+    public Promise<Unit> revert(JobContext job) {
         ControlContext context = job.control();
         Optional<BackupState> state = BackupState.of(job.record());
         return Transactions.run(context.kv(), transaction -> release(job, transaction))
                 .flatMap(released ->
                         state.isEmpty() || state.get().isCompleting() || isInherited(job)
-                                ? Promise.ready(true)
+                                ? Promise.done()
                                 : BackupCollection.open(
                                                 BackupPlan.of(job.record()).uri(), context)
                                         .flatMap(collection ->
                                                 collection.discard(state.get().folder()))
-                                        .recover(error -> Promise.ready(true)));
+                                        .recover(SqlError.class, error -> Promise.done()));
     }
 
-    private static Promise<Boolean> release(JobContext job, KvTransaction transaction) {
+    private static Promise<Unit> release(JobContext job, KvTransaction transaction) {
         ProtectedTimestamps.release(transaction, job.control().server().tenant(), job.id());
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     @Override

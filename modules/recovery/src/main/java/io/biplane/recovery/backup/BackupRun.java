@@ -1,5 +1,7 @@
 package io.biplane.recovery.backup;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KeyVersion;
@@ -17,7 +19,6 @@ import io.biplane.recovery.progress.Workers;
 import io.biplane.settings.registry.ByteSize;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.job.JobContext;
 
@@ -54,7 +55,7 @@ final class BackupRun {
         this.fileBytes = (int) Math.max(1, Math.min(wanted, FILE_BYTES_MAX));
     }
 
-    Promise<Boolean> run() {
+    Promise<Unit> run() {
         return pieces().flatMap(pieces -> {
             Checkpoints checkpoints = new Checkpoints(job, pieces.size(), state::encode);
             return Workers.forEach(pieces, piece -> export(piece, checkpoints))
@@ -65,7 +66,7 @@ final class BackupRun {
                             .save()
                             .flatMap(saved -> collection
                                     .complete(new Layer(state.folder(), manifest))
-                                    .map(complete -> true)));
+                                    .unit()));
         });
     }
 
@@ -89,7 +90,7 @@ final class BackupRun {
     }
 
     /** Writes a piece as files of about {@link #fileBytes}, one after the other. */
-    private Promise<Boolean> export(Piece piece, Checkpoints checkpoints) {
+    private Promise<Unit> export(Piece piece, Checkpoints checkpoints) {
         List<KeyVersion> versions = new ArrayList<>();
         return fill(piece.span(), plan.window(piece.tableId()), versions, fileBytes)
                 .flatMap(rest -> {
@@ -100,7 +101,7 @@ final class BackupRun {
                             .then(file -> state.finish(span, file))
                             .flatMap(file -> checkpoints.step(rest.isEmpty()))
                             .flatMap(saved -> rest.isEmpty()
-                                    ? Promise.ready(true)
+                                    ? Promise.done()
                                     : export(new Piece(piece.tableId(), rest.get()), checkpoints));
                 });
     }

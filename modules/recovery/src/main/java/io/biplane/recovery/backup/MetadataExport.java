@@ -1,5 +1,6 @@
 package io.biplane.recovery.backup;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KeyVersion;
@@ -11,7 +12,6 @@ import io.biplane.recovery.progress.Workers;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.BulkKv;
 
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class MetadataExport {
                                 span -> kv.export(span, part, page -> {
                                     onPage.accept(page);
                                     pages.add(page.versions());
-                                    return Promise.ready(true);
+                                    return Promise.done();
                                 })))
                 .map(done -> Versions.merge(pages));
     }

@@ -1,5 +1,6 @@
 package io.biplane.recovery.backup;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.sql.ast.BackupStatement;
@@ -7,7 +8,6 @@ import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.control.ControlContext;
@@ -100,7 +100,7 @@ public final class ScheduledBackups {
     Promise<?> onSuccess(
             KvTransaction transaction, long scheduleId, BackupPlan plan, String folder) {
         if (scheduleId == 0) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         Promise<Optional<ScheduleRecord>> own = table.find(transaction, scheduleId);
         if (!plan.full().isEmpty()) {

@@ -1,5 +1,7 @@
 package io.biplane.recovery.collection;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.KeyVersion;
@@ -13,7 +15,6 @@ import io.biplane.recovery.storage.StorageUri;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.control.ControlContext;
 
@@ -248,8 +249,8 @@ public final class BackupCollection {
         return storage.write(
                         layer.folder() + MANIFEST, Bytes.wrap(layer.manifest().encode()))
                 .flatMap(written -> layer.manifest().isFull()
-                        ? pointTo(layer.folder()).map(done -> true)
-                        : Promise.ready(true));
+                        ? pointTo(layer.folder()).unit()
+                        : Promise.done());
     }
 
     private Promise<?> pointTo(String folder) {
@@ -257,7 +258,7 @@ public final class BackupCollection {
     }
 
     /** Deletes the data files of a backup that will get no manifest. Its folder stays claimed. */
-    public Promise<Boolean> discard(String folder) {
+    public Promise<Unit> discard(String folder) {
         return storage.list(folder + "/")
                 .flatMap(names -> Workers.forEach(
                         names.stream().filter(name -> !name.endsWith(LOCK)).toList(),

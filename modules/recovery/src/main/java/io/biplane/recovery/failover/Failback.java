@@ -1,5 +1,6 @@
 package io.biplane.recovery.failover;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.server.ServiceMode;
@@ -13,7 +14,6 @@ import io.biplane.recovery.source.SourceTenant;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.JobRecord;

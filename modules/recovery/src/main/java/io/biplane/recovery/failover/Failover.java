@@ -1,5 +1,7 @@
 package io.biplane.recovery.failover;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.change.ReplicationChange;
@@ -12,7 +14,6 @@ import io.biplane.recovery.producer.ProducerJobs;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceUri;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
@@ -98,11 +99,11 @@ public final class Failover {
      * Waits until every node's clock has passed the failover time, which the source's clock may put
      * in the future. A read below it would miss rows, and a failback would miss a write below it.
      */
-    private Promise<Boolean> awaitClocks() {
+    private Promise<Unit> awaitClocks() {
         long slowestNanos = job.services().wallNanos() - job.kv().maxOffsetNanos();
         long aheadNanos = state.failoverTime().wallNanos() - slowestNanos;
         return aheadNanos < 0
-                ? Promise.ready(true)
+                ? Promise.done()
                 : job.sleep(Duration.ofNanos(aheadNanos + 1)).flatMap(woken -> awaitClocks());
     }
 
@@ -110,7 +111,7 @@ public final class Failover {
      * The source may still run the same schedules into the same collections. The data state is
      * checked after the rows are read, so a late attempt fails here or at its commit.
      */
-    private Promise<Boolean> pauseSchedules(KvTransaction transaction) {
+    private Promise<Unit> pauseSchedules(KvTransaction transaction) {
         return Schedules.all(transaction, plan.destination())
                 .flatMap(schedules -> Transactions.run(
                                 context.kv(),
@@ -120,7 +121,7 @@ public final class Failover {
                             if (row.replication().ingestionJob() == job.id()) {
                                 schedules.forEach(schedule -> pause(transaction, schedule));
                             }
-                            return true;
+                            return Unit.UNIT;
                         }));
     }
 

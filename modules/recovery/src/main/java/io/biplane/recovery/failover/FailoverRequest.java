@@ -1,5 +1,6 @@
 package io.biplane.recovery.failover;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.change.ReplicationStatus;
 import io.biplane.recovery.ingestion.IngestionState;
@@ -9,7 +10,6 @@ import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.control.ControlContext;

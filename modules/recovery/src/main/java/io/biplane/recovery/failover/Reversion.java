@@ -1,5 +1,7 @@
 package io.biplane.recovery.failover;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -10,7 +12,6 @@ import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.progress.SpanSet;
 import io.biplane.recovery.progress.Workers;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.record.SystemTables;
@@ -45,7 +46,7 @@ final class Reversion {
     }
 
     /** Reverts, stores that it has, and then fences out the reverts of earlier attempts. */
-    Promise<Boolean> run() {
+    Promise<Unit> run() {
         Span all = TenantKeys.span(plan.destination());
         return job.control()
                 .ranges()
@@ -65,7 +66,7 @@ final class Reversion {
         return pieces;
     }
 
-    private Promise<Boolean> revertPiece(Span piece) {
+    private Promise<Unit> revertPiece(Span piece) {
         return forgetInstances(piece)
                 .flatMap(forgotten -> revertFrom(piece))
                 .then(reverted -> report(rangesLeft - 1));
@@ -75,33 +76,32 @@ final class Reversion {
      * A former primary still has the rows of its SQL servers. Their descriptor leases and job
      * claims would count until they expire.
      */
-    private Promise<Boolean> forgetInstances(Span piece) {
+    private Promise<Unit> forgetInstances(Span piece) {
         Span instances = SystemTables.sqlInstances(plan.destination());
         return piece.contains(instances.start())
                 ? job.control().bulk().removeAll(instances, epoch)
-                : Promise.ready(true);
+                : Promise.done();
     }
 
-    private Promise<Boolean> revertFrom(Span span) {
+    private Promise<Unit> revertFrom(Span span) {
         // An initial scan copies only the rows that are live at its time.
         Timestamp historyFrom = plan.isFailback() ? Timestamp.ZERO : plan.start();
         return job.control().bulk().revertPage(span, to, historyFrom, epoch).flatMap(rest -> {
             done.add(new Span(span.start(), rest.map(Span::start).orElse(span.end())));
             return saveIfDue()
-                    .flatMap(saved ->
-                            rest.map(this::revertFrom).orElseGet(() -> Promise.ready(true)));
+                    .flatMap(saved -> rest.map(this::revertFrom).orElseGet(() -> Promise.done()));
         });
     }
 
-    private Promise<Boolean> saveIfDue() {
+    private Promise<Unit> saveIfDue() {
         boolean isDue = job.services().monotonicNanos() - savedAtNanos >= SAVE_INTERVAL.toNanos();
-        return isDue ? save() : Promise.ready(true);
+        return isDue ? save() : Promise.done();
     }
 
-    private Promise<Boolean> save() {
+    private Promise<Unit> save() {
         savedAtNanos = job.services().monotonicNanos();
         List<Span> reverted = done.spans();
-        return Ingestions.checkpoint(job, state -> state.withReverted(reverted)).map(saved -> true);
+        return Ingestions.checkpoint(job, state -> state.withReverted(reverted)).unit();
     }
 
     private void report(int left) {

@@ -1,5 +1,6 @@
 package io.biplane.recovery.ingestion;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
@@ -10,7 +11,6 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.control.ControlContext;

@@ -1,5 +1,7 @@
 package io.biplane.recovery.ingestion;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
@@ -9,7 +11,6 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Transactions;
@@ -56,9 +57,9 @@ public final class ReplicatedZones {
      * Applies the zones of a time. A failover to the past needs it too: a virtual cluster that has
      * no zones never removes the span configs of later ones.
      */
-    public Promise<Boolean> applyAsOf(Timestamp time) {
+    public Promise<Unit> applyAsOf(Timestamp time) {
         if (!IS_ENABLED.in(context.server().settings())) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return configs(context.kv().begin(TxnOptions.asOf(time))).flatMap(this::apply);
     }
@@ -73,14 +74,15 @@ public final class ReplicatedZones {
                                 .map(catalog -> new ZoneTree(catalog, zones).records(destination)));
     }
 
-    private Promise<Boolean> apply(SortedMap<Key, ZoneConfig> wanted) {
+    private Promise<Unit> apply(SortedMap<Key, ZoneConfig> wanted) {
         if (applied.equals(Optional.of(wanted))) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return Transactions.run(
                         context.kv(),
                         transaction -> ZoneReconciler.reconcile(
                                 transaction, destination, () -> Promise.ready(wanted)))
-                .then(written -> applied = Optional.of(wanted));
+                .then(written -> applied = Optional.of(wanted))
+                .unit();
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.recovery.processor;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.api.KeyVersion;
@@ -16,7 +18,6 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.control.ControlContext;
 
@@ -164,7 +165,7 @@ final class Processor {
     private <T> void whenDone(Promise<T> step, Consumer<T> next) {
         step.onComplete(outcome -> {
             if (outcome instanceof Promise.Failure<T> failed) {
-                stop(failed.error());
+                stop(SqlError.from(failed.error()));
             } else if (failure.isEmpty()) {
                 next.accept(((Promise.Success<T>) outcome).value());
                 advance();
@@ -206,7 +207,7 @@ final class Processor {
      * version from its future, and a failover to such a time would hide committed rows from the
      * first reads. So a flush waits for the local clock.
      */
-    private Promise<Boolean> flush(IngestBuffer buffer) {
+    private Promise<Unit> flush(IngestBuffer buffer) {
         long aheadNanos =
                 buffer.newest().wallNanos() - context.server().clock().peek().wallNanos();
         if (aheadNanos >= 0) {
@@ -218,7 +219,7 @@ final class Processor {
         }
         List<KeyVersion> versions = buffer.versions();
         if (versions.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         services.charge(new Counts(versions.size(), 0, buffer.bytes()).cpuNanos());
         long startNanos = services.monotonicNanos();
@@ -229,7 +230,7 @@ final class Processor {
                     buffer.bytes(),
                     services.monotonicNanos() - startNanos,
                     oldestAgeNanos(versions)));
-            return true;
+            return Unit.UNIT;
         });
     }
 

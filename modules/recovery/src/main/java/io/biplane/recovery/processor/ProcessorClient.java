@@ -1,11 +1,11 @@
 package io.biplane.recovery.processor;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.feed.Frontier;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorPort;
@@ -31,7 +31,7 @@ public final class ProcessorClient {
     public Promise<Boolean> isAvailable() {
         return call(request(Operation.PING, 0), PING_TIMEOUT)
                 .map(reply -> true)
-                .recover(error -> Promise.ready(false));
+                .recover(SqlError.class, error -> Promise.ready(false));
     }
 
     /**
@@ -65,8 +65,11 @@ public final class ProcessorClient {
     private Promise<Frontier> frontier(ByteWriter request) {
         return call(request, PULL_TIMEOUT)
                 .map(reply -> Frontier.read(new ByteReader(reply.array())))
-                .recover(error -> Promise.failed(SqlError.of(
-                        error.state(), "ingestion on " + node.id() + ": " + error.message())));
+                .recover(
+                        SqlError.class,
+                        error -> Promise.failed(SqlError.of(
+                                error.state(),
+                                "ingestion on " + node.id() + ": " + error.message())));
     }
 
     private Promise<Bytes> call(ByteWriter request, Duration timeout) {

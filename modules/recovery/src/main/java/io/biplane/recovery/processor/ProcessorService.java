@@ -1,8 +1,8 @@
 package io.biplane.recovery.processor;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.rpc.RpcService;

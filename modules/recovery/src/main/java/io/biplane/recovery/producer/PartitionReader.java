@@ -1,11 +1,11 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.feed.FeedEvents;
 import io.biplane.kv.feed.Frontier;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.bulk.RangeFeed;
 import io.biplane.sqlserver.control.ControlContext;
@@ -45,10 +45,12 @@ final class PartitionReader {
         return (resolved().isZero() ? scan() : feed.next())
                 .then(events ->
                         events.resolved().forEach(entry -> read.forward(entry.span(), entry.at())))
-                .recover(error -> Promise.failed(
-                        isHistoryGone(error)
-                                ? ProducerJobs.lost(error.message()).error()
-                                : error));
+                .recover(
+                        SqlError.class,
+                        error -> Promise.failed(
+                                isHistoryGone(error)
+                                        ? ProducerJobs.lost(error.message()).error()
+                                        : error));
     }
 
     private Promise<FeedEvents> scan() {

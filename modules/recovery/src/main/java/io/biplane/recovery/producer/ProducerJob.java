@@ -1,10 +1,11 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.Transactions;
@@ -83,12 +84,12 @@ public final class ProducerJob implements JobType {
     }
 
     @Override
-    public Promise<Boolean> revert(JobContext job) {
+    public Promise<Unit> revert(JobContext job) {
         return Transactions.run(job.control().kv(), transaction -> release(transaction, job));
     }
 
-    private static Promise<Boolean> release(KvTransaction transaction, JobContext job) {
+    private static Promise<Unit> release(KvTransaction transaction, JobContext job) {
         ProtectedTimestamps.release(transaction, TenantId.SYSTEM, job.id());
-        return Promise.ready(true);
+        return Promise.done();
     }
 }

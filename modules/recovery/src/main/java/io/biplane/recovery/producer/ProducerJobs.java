@@ -1,5 +1,6 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.TenantKeys;
@@ -9,7 +10,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
@@ -169,9 +169,11 @@ public final class ProducerJobs {
                             protect(transaction, id, state);
                             return StreamStatus.ACTIVE;
                         }))
-                .recover(error -> SourceClient.isStreamLost(error)
-                        ? Promise.ready(new StreamStatus(false, error.message()))
-                        : Promise.failed(error));
+                .recover(
+                        SqlError.class,
+                        error -> SourceClient.isStreamLost(error)
+                                ? Promise.ready(new StreamStatus(false, error.message()))
+                                : Promise.failed(error));
     }
 
     Promise<?> complete(long id, boolean isSuccessful) {

@@ -1,10 +1,10 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.recovery.source.SourceCodec;
 import io.biplane.recovery.source.SourceRequest;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.control.ControlContext;

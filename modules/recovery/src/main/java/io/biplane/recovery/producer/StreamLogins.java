@@ -1,9 +1,9 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.control.AuthenticationRules;
 import io.biplane.sqlserver.control.ControlContext;

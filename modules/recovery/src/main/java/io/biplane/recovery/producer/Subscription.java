@@ -1,5 +1,6 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.api.KeyVersion;
@@ -12,7 +13,6 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 
 import java.time.Duration;
@@ -110,7 +110,7 @@ final class Subscription {
                 hasScanned |= isScan;
                 advance();
             } else {
-                end(((Promise.Failure<FeedEvents>) outcome).error());
+                end(SqlError.from(((Promise.Failure<FeedEvents>) outcome).error()));
             }
         });
     }

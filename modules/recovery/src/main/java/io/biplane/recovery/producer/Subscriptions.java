@@ -1,5 +1,6 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.kv.feed.Frontier;
 import io.biplane.kv.keys.KeyPrinter;
@@ -9,7 +10,6 @@ import io.biplane.recovery.source.SourceRequest;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 
 import java.time.Duration;

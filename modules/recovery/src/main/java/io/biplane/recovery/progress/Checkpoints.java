@@ -1,6 +1,7 @@
 package io.biplane.recovery.progress;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.record.JobProgress;
 
@@ -41,15 +42,15 @@ public final class Checkpoints {
      *
      * @param endsPiece whether the step was the last of its piece
      */
-    public Promise<Boolean> step(boolean endsPiece) {
+    public Promise<Unit> step(boolean endsPiece) {
         finishedCount += endsPiece ? 1 : 0;
         stepCount++;
         unsavedCount++;
-        return unsavedCount > stepCount / STEPS_PER_UNSAVED ? save() : Promise.ready(true);
+        return unsavedCount > stepCount / STEPS_PER_UNSAVED ? save() : Promise.done();
     }
 
     /** Stores the state. It fails if the job was paused, canceled or adopted. */
-    public Promise<Boolean> save() {
+    public Promise<Unit> save() {
         unsavedCount = 0;
         // One more, for the manifest or the descriptors.
         double share = finishedCount / (pieceCount + 1.0);

@@ -1,6 +1,7 @@
 package io.biplane.recovery.progress;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 
 import java.util.Iterator;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class Workers<T> {
 
     private final Iterator<T> items;
     private final Function<T, Promise<?>> action;
-    private final Promise<Boolean> done = Promise.pending();
+    private final Promise<Unit> done = Promise.pending();
     private int workerCount = CONCURRENCY;
 
     private Workers(Iterator<T> items, Function<T, Promise<?>> action) {
@@ -22,7 +23,7 @@ public final class Workers<T> {
     }
 
     /** Completes when all are done. Fails with the first failure, and starts no more after it. */
-    public static <T> Promise<Boolean> forEach(List<T> items, Function<T, Promise<?>> action) {
+    public static <T> Promise<Unit> forEach(List<T> items, Function<T, Promise<?>> action) {
         Workers<T> workers = new Workers<>(items.iterator(), action);
         for (int i = 0; i < CONCURRENCY; i++) {
             workers.next();
@@ -36,12 +37,12 @@ public final class Workers<T> {
         }
         if (!items.hasNext()) {
             if (--workerCount == 0) {
-                done.complete(true);
+                done.complete(Unit.UNIT);
             }
             return;
         }
         Promise.ready(items.next())
-                .flatMap(item -> action.apply(item).map(result -> true))
+                .flatMap(item -> action.apply(item).unit())
                 .onComplete(outcome -> {
                     if (outcome instanceof Promise.Failure<?> failure && !done.isComplete()) {
                         done.fail(failure.error());

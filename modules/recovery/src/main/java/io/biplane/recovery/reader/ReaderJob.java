@@ -1,5 +1,7 @@
 package io.biplane.recovery.reader;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.TenantId;
@@ -12,7 +14,6 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.TenantData;
@@ -135,8 +136,8 @@ public final class ReaderJob implements JobType {
 
     /** Never called: the job cannot be canceled, and no error is permanent. */
     @Override
-    public Promise<Boolean> revert(JobContext job) {
-        return Promise.ready(true);
+    public Promise<Unit> revert(JobContext job) {
+        return Promise.done();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.biplane.recovery.reader;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -7,7 +8,6 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sqlserver.control.AuthenticationRules;

@@ -1,5 +1,7 @@
 package io.biplane.recovery.reader;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.kv.server.ServiceMode;
@@ -7,7 +9,6 @@ import io.biplane.sql.ast.Query;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.TenantData;
@@ -41,7 +42,7 @@ public final class Readers {
      * Buffers the row and the job of a standby's reader; fails if the name is taken. Call
      * {@link #checkVersion} first.
      */
-    public static Promise<Boolean> add(
+    public static Promise<Unit> add(
             ControlContext context,
             KvTransaction transaction,
             TenantId standby,
@@ -66,7 +67,7 @@ public final class Readers {
                                     .with(TenantReplication.NONE.withReaderOf(standby)));
                     Jobs jobs = new Jobs(context);
                     jobs.create(transaction, jobs.newId(), ReaderJob.spec(id, name));
-                    return true;
+                    return Unit.UNIT;
                 });
     }
 }

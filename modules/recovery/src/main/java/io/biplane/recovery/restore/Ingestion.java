@@ -1,5 +1,7 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KeyVersion;
@@ -17,7 +19,6 @@ import io.biplane.recovery.progress.Workers;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.job.JobContext;
 
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class Ingestion {
         this.state = state;
     }
 
-    Promise<Boolean> run() {
+    Promise<Unit> run() {
         TreeMap<Long, List<SharedFile>> filesByTable = filesByTable();
         List<Piece> pieces = new ArrayList<>();
         plan.tableIds(state.firstTableId())

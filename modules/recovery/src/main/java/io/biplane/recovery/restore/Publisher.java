@@ -1,5 +1,7 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.format.Metadata;
@@ -13,7 +15,6 @@ import io.biplane.sql.ddl.CatalogImport;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.DatabaseAccess;
 
@@ -135,13 +136,12 @@ final class Publisher {
      *
      * @param awaitLeases completes when no server resolves a name to a dropped table
      */
-    Promise<Boolean> publish(
-            KvTransaction transaction, long firstTableId, Supplier<Promise<Boolean>> awaitLeases) {
+    Promise<Unit> publish(
+            KvTransaction transaction, long firstTableId, Supplier<Promise<Unit>> awaitLeases) {
         List<QualifiedName> names = tables().stream().map(this::nameOf).toList();
         return check(transaction)
                 .flatMap(target -> catalogs.mayBeLeased(transaction, names)
-                        .flatMap(mayBeLeased ->
-                                mayBeLeased ? awaitLeases.get() : Promise.ready(true))
+                        .flatMap(mayBeLeased -> mayBeLeased ? awaitLeases.get() : Promise.done())
                         .flatMap(free -> catalogs.createDatabases(
                                 transaction,
                                 newDatabases(target),
@@ -150,7 +150,7 @@ final class Publisher {
                         .flatMap(created -> publish(transaction, target, created, firstTableId)));
     }
 
-    private Promise<Boolean> publish(
+    private Promise<Unit> publish(
             KvTransaction transaction,
             CatalogSnapshot target,
             List<DatabaseDescriptor> created,
@@ -186,7 +186,7 @@ final class Publisher {
                     Objects.requireNonNull(ids.get(table.databaseId())));
         }
         if (!plan.unit().isCluster()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         for (DatabaseDescriptor database : target.databases()) {
             if (metadata.catalog().database(database.name()).isEmpty()) {

@@ -1,5 +1,7 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Span;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.collection.BackupCollection;
@@ -11,7 +13,6 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.ddl.CatalogImport;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.DroppedOwners;
 import io.biplane.sqlserver.control.Jobs;
@@ -73,9 +74,9 @@ public final class RestoreJob implements JobType {
     private static Promise<RestoreState> prepare(JobContext job, RestorePlan plan) {
         ControlContext context = job.control();
         CatalogImport catalogs = new CatalogImport(TenantKeys.prefix(plan.target()));
-        Promise<Boolean> target = plan.unit() == RestorePlan.Unit.VIRTUAL_CLUSTER
+        Promise<Unit> target = plan.unit() == RestorePlan.Unit.VIRTUAL_CLUSTER
                 ? TenantData.splitOff(context, plan.target())
-                : Promise.ready(true);
+                : Promise.done();
         return target.flatMap(ready -> Transactions.run(
                         context.kv(),
                         transaction -> catalogs.reserveTableIds(
@@ -114,7 +115,7 @@ public final class RestoreJob implements JobType {
      * Writes the metadata of a new virtual cluster, unless an earlier attempt has. It lies in
      * another range than the job, and no server reads it before the virtual cluster is ready.
      */
-    private static Promise<Boolean> fill(
+    private static Promise<Unit> fill(
             ControlContext context,
             KvTransaction transaction,
             RestorePlan plan,
@@ -124,17 +125,14 @@ public final class RestoreJob implements JobType {
                 .load(transaction)
                 .flatMap(catalog -> catalog.isSame(CatalogSnapshot.INITIAL)
                         ? publisher
-                                .publish(
-                                        transaction,
-                                        state.firstTableId(),
-                                        () -> Promise.ready(true))
+                                .publish(transaction, state.firstTableId(), () -> Promise.done())
                                 .flatMap(published ->
                                         TenantData.initialize(context, transaction, plan.target()))
-                        : Promise.ready(true));
+                        : Promise.done());
     }
 
     @Override
-    public Promise<Boolean> revert(JobContext job) {
+    public Promise<Unit> revert(JobContext job) {
         ControlContext context = job.control();
         RestorePlan plan = RestorePlan.of(job);
         if (plan.unit() == RestorePlan.Unit.VIRTUAL_CLUSTER) {
@@ -142,12 +140,12 @@ public final class RestoreJob implements JobType {
         }
         Optional<Long> first = RestoreState.of(job.record()).map(RestoreState::firstTableId);
         if (first.isEmpty() || plan.tables().isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         Span written = new Span(
                 TenantKeys.table(plan.target(), first.get()),
                 TenantKeys.table(plan.target(), first.get() + plan.tables().size()));
-        return context.bulk().clear(written).map(cleared -> true);
+        return context.bulk().clear(written).unit();
     }
 
     @Override

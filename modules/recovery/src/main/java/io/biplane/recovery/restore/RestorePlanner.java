@@ -1,5 +1,7 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.collection.BackupCollection;
@@ -22,7 +24,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
@@ -68,7 +69,7 @@ public final class RestorePlanner {
      * @param path in which unqualified tables are looked up
      * @param asOf the statement's time, which may lie in this cluster's future
      */
-    public Promise<Boolean> start(long jobId, SearchPath path, Optional<Timestamp> asOf) {
+    public Promise<Unit> start(long jobId, SearchPath path, Optional<Timestamp> asOf) {
         Features.require(IS_ENABLED, "RESTORE", context.server());
         if (unit == RestorePlan.Unit.VIRTUAL_CLUSTER
                 && !context.server().tenant().isSystem()) {
@@ -85,7 +86,7 @@ public final class RestorePlanner {
                         .flatMap(point -> start(jobId, path, collection, point)));
     }
 
-    private Promise<Boolean> start(
+    private Promise<Unit> start(
             long jobId, SearchPath path, BackupCollection collection, RestorePoint point) {
         Layer last = point.chain().last();
         Coverage coverage = last.manifest().coverage();
@@ -111,7 +112,7 @@ public final class RestorePlanner {
                                     transaction,
                                     jobId,
                                     new JobSpec(RestoreJob.NAME, description, admitted.encode()));
-                    return true;
+                    return Unit.UNIT;
                 }));
     }
 

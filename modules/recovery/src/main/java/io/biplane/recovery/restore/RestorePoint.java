@@ -1,5 +1,6 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Chain;
@@ -8,7 +9,6 @@ import io.biplane.recovery.format.Manifest;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sql.types.TimestampText;
 

@@ -1,5 +1,7 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -12,7 +14,6 @@ import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sqlserver.control.DroppedOwners;
 import io.biplane.sqlserver.control.SettingRules;
@@ -55,7 +56,7 @@ final class SystemRows {
     }
 
     /** @param ids the id in the target of each table and database, by its id in the backup */
-    Promise<Boolean> replace(KvTransaction transaction, Map<Long, Long> ids) {
+    Promise<Unit> replace(KvTransaction transaction, Map<Long, Long> ids) {
         return replaceUsers(transaction)
                 .flatMap(done -> delete(transaction, SystemTables.roleMembers(target), key -> true))
                 .flatMap(done -> replaceZones(transaction, ids))
@@ -65,7 +66,7 @@ final class SystemRows {
                         key -> restored(SystemTables.settingOf(target, key)).isPresent()))
                 .flatMap(done -> isSystemLevel
                         ? delete(transaction, SystemTables.overridesForAll(), key -> true)
-                        : Promise.ready(true))
+                        : Promise.done())
                 .then(done -> {
                     putMemberships(transaction);
                     metadata.connections()
@@ -84,16 +85,16 @@ final class SystemRows {
                 });
     }
 
-    private static Promise<Boolean> delete(
+    private static Promise<Unit> delete(
             KvTransaction transaction, Span span, Predicate<Key> isReplaced) {
         return Transactions.scan(transaction, span, new ArrayList<>()).map(rows -> {
             rows.stream().map(ScanPage.Pair::key).filter(isReplaced).forEach(transaction::delete);
-            return true;
+            return Unit.UNIT;
         });
     }
 
     /** A user whom the target has too keeps that id, and so the session that runs the restore. */
-    private Promise<Boolean> replaceUsers(KvTransaction transaction) {
+    private Promise<Unit> replaceUsers(KvTransaction transaction) {
         return Transactions.scan(transaction, SystemTables.users(target), new ArrayList<>())
                 .flatMap(rows -> {
                     TreeMap<String, UserRow> before = new TreeMap<>();
@@ -134,7 +135,7 @@ final class SystemRows {
      * The zones of the target's dropped tables stay until their data is cleared. The default zone
      * keeps its row, without which the servers would stop reconciling.
      */
-    private Promise<Boolean> replaceZones(KvTransaction transaction, Map<Long, Long> ids) {
+    private Promise<Unit> replaceZones(KvTransaction transaction, Map<Long, Long> ids) {
         ZoneTable table = new ZoneTable(target);
         return Transactions.scan(transaction, ZoneTable.span(target), new ArrayList<>())
                 .map(rows -> {
@@ -147,7 +148,7 @@ final class SystemRows {
                                     && !zone.equals(ZoneTree.ofDropped(zone.object())));
                     next.putAll(zones(ids));
                     table.write(transaction, stored, next);
-                    return true;
+                    return Unit.UNIT;
                 });
     }
 

@@ -1,8 +1,8 @@
 package io.biplane.recovery.source;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.Jobs;
 
 import java.util.List;
@@ -72,7 +72,7 @@ final class HedgedCall {
             result.complete(new Reply(hosts.get(index), success.value()));
             return;
         }
-        SqlError error = ((Promise.Failure<ByteReader>) outcome).error();
+        SqlError error = SqlError.from(((Promise.Failure<ByteReader>) outcome).error());
         boolean isOfHost = SourceClient.isUnreachable(error) || Jobs.isTransient(error);
         if (isOfHost && ++failedCount < hosts.size()) {
             ask(index + 1);

@@ -1,10 +1,10 @@
 package io.biplane.recovery.source;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 
 import java.time.Duration;
 

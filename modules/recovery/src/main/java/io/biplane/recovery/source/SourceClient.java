@@ -1,12 +1,12 @@
 package io.biplane.recovery.source;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.feed.Frontier;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorPort;
 
@@ -76,8 +76,11 @@ public final class SourceClient {
         return login(hosts(), new SourceRequest.Describe(tenantName))
                 .flatMap(described -> login(List.of(described.host()), create))
                 .map(reply -> SourceStream.read(reply.body()))
-                .recover(error -> Promise.failed(within(
-                        "error creating replication stream for tenant " + tenantName, error)));
+                .recover(
+                        SqlError.class,
+                        error -> Promise.failed(within(
+                                "error creating replication stream for tenant " + tenantName,
+                                error)));
     }
 
     public Promise<StreamPlan> plan(long streamId) {
@@ -144,10 +147,12 @@ public final class SourceClient {
                         () -> context.timers().sleep(HEDGE_DELAY));
         String attempt = "failed to connect to `host=" + uri.host() + " port=" + uri.port()
                 + " user=" + uri.user() + "`";
-        return reply.recover(error -> Promise.failed(
-                isUnreachable(error) || error.state() == SqlState.INVALID_PASSWORD
-                        ? within(attempt, error)
-                        : error));
+        return reply.recover(
+                SqlError.class,
+                error -> Promise.failed(
+                        isUnreachable(error) || error.state() == SqlState.INVALID_PASSWORD
+                                ? within(attempt, error)
+                                : error));
     }
 
     private Promise<ByteReader> send(String host, SourceRequest request, Duration timeout) {
@@ -158,8 +163,10 @@ public final class SourceClient {
                         SourceCodec.encode(request),
                         timeout))
                 .map(reply -> new ByteReader(reply.array()))
-                .recover(error ->
-                        Promise.failed(isUnreachable(error) ? within(host, error) : error));
+                .recover(
+                        SqlError.class,
+                        error ->
+                                Promise.failed(isUnreachable(error) ? within(host, error) : error));
     }
 
     private static SqlError within(String what, SqlError error) {

@@ -1,11 +1,11 @@
 package io.biplane.recovery.source;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.redact.UriCredentials;
 import io.biplane.recovery.storage.ExternalConnections;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.pgwire.LoginParameters;
 import io.biplane.sqlserver.record.TenantRecord;

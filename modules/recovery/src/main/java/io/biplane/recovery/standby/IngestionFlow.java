@@ -1,5 +1,7 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.address.NodeDescriptor;
@@ -11,7 +13,6 @@ import io.biplane.recovery.source.Partition;
 import io.biplane.recovery.source.StreamPlan;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class IngestionFlow {
     private final Placement placement;
     private final Consumer<Frontier> onDurable;
     private final List<Remote> processors = new ArrayList<>();
-    private final Promise<Boolean> ended = Promise.pending();
+    private final Promise<Unit> ended = Promise.pending();
 
     /** @param onDurable receives a processor's durable frontier */
     IngestionFlow(Placement placement, Consumer<Frontier> onDurable) {
@@ -68,7 +69,7 @@ final class IngestionFlow {
      * Starts each span from its own time in the frontier. Completes with {@link #stop} or the first
      * error.
      */
-    Promise<Boolean> run(ControlContext context, IngestionPlan plan, Frontier frontier) {
+    Promise<Unit> run(ControlContext context, IngestionPlan plan, Frontier frontier) {
         for (Placement.Assignment assignment : placement.assignments()) {
             Partition partition = assignment.partition();
             Remote processor = new Remote(
@@ -106,7 +107,7 @@ final class IngestionFlow {
     void stop() {
         if (!ended.isComplete()) {
             stopProcessors();
-            ended.complete(true);
+            ended.complete(Unit.UNIT);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.recovery.failover.Failback;
 import io.biplane.recovery.failover.Failover;
@@ -12,7 +14,6 @@ import io.biplane.recovery.source.SourceUri;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.control.ControlContext;
@@ -61,7 +62,7 @@ public final class IngestionJob implements JobType {
 
     /** The virtual cluster stays in the state {@code add}, so it can only be dropped. */
     @Override
-    public Promise<Boolean> revert(JobContext job) {
+    public Promise<Unit> revert(JobContext job) {
         IngestionPlan plan = IngestionPlan.of(job.record());
         ControlContext context = job.control();
         SourceClient source = new SourceClient(
@@ -76,13 +77,13 @@ public final class IngestionJob implements JobType {
                         detached -> job.record().progress()));
     }
 
-    private static Promise<Boolean> detach(KvTransaction transaction, long id, IngestionPlan plan) {
+    private static Promise<Unit> detach(KvTransaction transaction, long id, IngestionPlan plan) {
         return TenantData.find(
                         transaction, new TenantSpec.ById(plan.destination().value()))
                 .map(row -> {
                     ProtectedTimestamps.release(transaction, TenantId.SYSTEM, id);
                     TenantData.put(transaction, row.with(row.replication().withIngestionJob(0)));
-                    return true;
+                    return Unit.UNIT;
                 });
     }
 

@@ -1,12 +1,14 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.progress.Workers;
 import io.biplane.recovery.source.ReplicatedSpans;
-import io.biplane.sql.exec.Promise;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.TenantData;
@@ -27,8 +29,7 @@ final class InitialSplits {
     private InitialSplits() {}
 
     /** It can be repeated. */
-    static Promise<Boolean> create(
-            ControlContext context, IngestionPlan plan, List<Key> sourceKeys) {
+    static Promise<Unit> create(ControlContext context, IngestionPlan plan, List<Key> sourceKeys) {
         Duration enforced = Collections.min(List.of(
                 ENFORCED_MIN.plus(ENFORCED_PER_SPLIT.multipliedBy(sourceKeys.size())),
                 ENFORCED_MAX));
@@ -38,10 +39,10 @@ final class InitialSplits {
                 .filter(key -> TenantKeys.isSplittable(key)
                         && !key.equals(TenantKeys.prefix(plan.destination())))
                 .toList();
-        Promise<Boolean> split = TenantData.splitOff(context, plan.destination())
+        Promise<Unit> split = TenantData.splitOff(context, plan.destination())
                 .flatMap(own -> removeLeftovers(context, plan));
         for (Key key : keys) {
-            split = split.flatMap(before -> context.ranges().split(key, until).map(done -> true));
+            split = split.flatMap(before -> context.ranges().split(key, until).unit());
         }
         return split.flatMap(done -> Workers.forEach(keys, key -> scatter(context, key)));
     }
@@ -51,19 +52,20 @@ final class InitialSplits {
      * version and its root user, which would hide the source's. The fence keeps a late attempt from
      * removing ingested data.
      */
-    private static Promise<Boolean> removeLeftovers(ControlContext context, IngestionPlan plan) {
+    private static Promise<Unit> removeLeftovers(ControlContext context, IngestionPlan plan) {
         return context.bulk()
                 .removeAll(TenantKeys.span(plan.destination()), plan.epoch() - 1)
-                .recover(error ->
-                        BulkKv.isFenced(error) ? Promise.ready(true) : Promise.failed(error))
+                .recover(
+                        SqlError.class,
+                        error -> BulkKv.isFenced(error) ? Promise.done() : Promise.failed(error))
                 .flatMap(removed -> context.bulk().fence(plan.destination(), plan.epoch()));
     }
 
     /** A range that stays where it is only costs throughput, so a failure is ignored. */
-    private static Promise<Boolean> scatter(ControlContext context, Key key) {
+    private static Promise<Unit> scatter(ControlContext context, Key key) {
         return context.ranges()
                 .scatter(key)
-                .map(done -> true)
-                .recover(error -> Promise.ready(false));
+                .unit()
+                .recover(SqlError.class, error -> Promise.done());
     }
 }

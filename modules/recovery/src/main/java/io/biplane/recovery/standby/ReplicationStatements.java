@@ -1,5 +1,6 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.recovery.failover.FailoverRequest;
@@ -14,7 +15,6 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.TenantData;
@@ -149,7 +149,7 @@ public final class ReplicationStatements {
                         transaction -> TenantData.find(transaction, target)
                                 .flatMap(row -> new ProducerJobs(context)
                                         .setWindow(transaction, row.id(), window)
-                                        .map(done -> true)))
+                                        .unit()))
                 .map(done -> ControlReply.Done.DONE);
     }
 }

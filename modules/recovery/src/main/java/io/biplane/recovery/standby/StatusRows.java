@@ -1,5 +1,6 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Timestamp;
 import io.biplane.base.redact.UriCredentials;
@@ -10,7 +11,6 @@ import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;

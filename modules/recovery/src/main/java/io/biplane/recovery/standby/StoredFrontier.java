@@ -1,12 +1,13 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.feed.Frontier;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.job.JobContext;
 
 import java.time.Duration;
@@ -29,7 +30,7 @@ final class StoredFrontier {
     private final Frontier frontier;
 
     /** Completes when the stored state calls for the failover. Fails with a checkpoint. */
-    private final Promise<Boolean> ended = Promise.pending();
+    private final Promise<Unit> ended = Promise.pending();
 
     private IngestionState stored;
 
@@ -55,7 +56,7 @@ final class StoredFrontier {
         return stored;
     }
 
-    Promise<Boolean> ended() {
+    Promise<Unit> ended() {
         return ended;
     }
 
@@ -110,7 +111,7 @@ final class StoredFrontier {
                             onReplicated.accept(stored.replicatedTime());
                         }
                         if (stored.isFailoverDue()) {
-                            ended.complete(true);
+                            ended.complete(Unit.UNIT);
                         } else {
                             saved.complete(stored);
                         }

@@ -1,5 +1,6 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
 import io.biplane.recovery.change.ReplicationStatus;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.reader.Readers;
@@ -8,7 +9,6 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.Transactions;

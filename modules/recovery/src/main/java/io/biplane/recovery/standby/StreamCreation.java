@@ -1,5 +1,7 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
@@ -17,7 +19,6 @@ import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorPort;
@@ -60,7 +61,7 @@ final class StreamCreation {
                                         context, transaction, creation(statement.isIfNotExists()))))
                 .flatMap(isFree -> isFree
                         ? SourceUri.resolve(statement.source().uri(), context).flatMap(this::start)
-                        : Promise.ready(true))
+                        : Promise.done())
                 .map(done -> ControlReply.Done.DONE);
     }
 
@@ -68,9 +69,9 @@ final class StreamCreation {
      * A former primary without virtualization may fail back. Source: docs/reference/replication.md
      * §6.
      */
-    private Promise<Boolean> checkVirtualized(KvTransaction transaction) {
+    private Promise<Unit> checkVirtualized(KvTransaction transaction) {
         if (context.server().zoneDefaults().isVirtualized()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return new Jobs(context).all(transaction).map(jobs -> {
             if (jobs.stream().noneMatch(job -> job.spec().type().equals(ProducerJobs.TYPE))) {
@@ -81,21 +82,21 @@ final class StreamCreation {
                                 "Run the statement on the standby, which must be a virtualized cluster.")
                         .toException();
             }
-            return true;
+            return Unit.UNIT;
         });
     }
 
-    private Promise<Boolean> start(SourceUri uri) {
+    private Promise<Unit> start(SourceUri uri) {
         SourceClient source = new SourceClient(context, uri, List.of());
         return source.create(
                         statement.source().name(), Optional.empty(), options.expirationWindow())
-                .flatMap(
-                        stream -> addJob(uri, stream).recover(error -> undo(source, stream, error)))
+                .flatMap(stream -> addJob(uri, stream)
+                        .recover(SqlError.class, error -> undo(source, stream, error)))
                 .flatMap(added -> context.coordinator().ask(CoordinatorPort.RefreshSystem.INSTANCE))
-                .map(refreshed -> true);
+                .unit();
     }
 
-    private Promise<Boolean> addJob(SourceUri uri, SourceStream stream) {
+    private Promise<Unit> addJob(SourceUri uri, SourceStream stream) {
         Ingestions ingestions = new Ingestions(context);
         long id = new Jobs(context).newId();
         String description = Unparser.unparse(new ReplicationStatement.Create(
@@ -129,7 +130,7 @@ final class StreamCreation {
                                                 .map(added -> row)
                                         : Promise.ready(row)))
                 .then(row -> ingestions.created(id, row.id()))
-                .map(row -> true);
+                .unit();
     }
 
     private ControlStatement.CreateVirtualCluster creation(boolean isIfNotExists) {
@@ -153,7 +154,7 @@ final class StreamCreation {
     /**
      * After a commit of unknown outcome the ingestion job may exist, and then needs its producer.
      */
-    private Promise<Boolean> undo(SourceClient source, SourceStream stream, SqlError error) {
+    private Promise<Unit> undo(SourceClient source, SourceStream stream, SqlError error) {
         if (error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN) {
             return Promise.failed(error);
         }
@@ -162,17 +163,17 @@ final class StreamCreation {
                 && error.state() == SqlState.DUPLICATE_OBJECT
                 && error.message().contains('"' + statement.name().text() + '"');
         return release(context, source, stream.id())
-                .flatMap(released -> isIgnored ? Promise.ready(false) : Promise.failed(error));
+                .flatMap(released -> isIgnored ? Promise.done() : Promise.failed(error));
     }
 
     /** Cancels a producer job if the source answers soon. It never fails. */
-    static Promise<Boolean> release(ControlContext context, SourceClient source, long streamId) {
-        Promise<Boolean> first = Promise.pending();
+    static Promise<Unit> release(ControlContext context, SourceClient source, long streamId) {
+        Promise<Unit> first = Promise.pending();
         for (Promise<?> end : List.<Promise<?>>of(
                 source.complete(streamId, false), context.timers().sleep(RELEASE_WAIT))) {
             end.onComplete(outcome -> {
                 if (!first.isComplete()) {
-                    first.complete(true);
+                    first.complete(Unit.UNIT);
                 }
             });
         }

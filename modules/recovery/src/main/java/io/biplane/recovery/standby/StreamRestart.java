@@ -1,5 +1,7 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.failover.Failback;
 import io.biplane.recovery.ingestion.IngestionPlan;
@@ -18,7 +20,6 @@ import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorPort;
@@ -79,7 +80,7 @@ final class StreamRestart {
         });
     }
 
-    private Promise<Boolean> start(SourceUri uri) {
+    private Promise<Unit> start(SourceUri uri) {
         SourceClient source = new SourceClient(context, uri, List.of());
         String name = statement.source().name();
         return source.describe(name)
@@ -87,11 +88,11 @@ final class StreamRestart {
                         Transactions.run(context.kv(), transaction -> check(transaction, tenant)))
                 .flatMap(checked ->
                         source.create(name, Optional.of(checked.divergence()), Optional.empty()))
-                .flatMap(stream ->
-                        addJob(uri, stream).recover(error -> undo(source, stream, error)));
+                .flatMap(stream -> addJob(uri, stream)
+                        .recover(SqlError.class, error -> undo(source, stream, error)));
     }
 
-    private Promise<Boolean> addJob(SourceUri uri, SourceStream stream) {
+    private Promise<Unit> addJob(SourceUri uri, SourceStream stream) {
         Ingestions ingestions = new Ingestions(context);
         long id = new Jobs(context).newId();
         String description = Unparser.unparse(new ReplicationStatement.Start(
@@ -123,7 +124,7 @@ final class StreamRestart {
                                                 .map(added -> checked)
                                         : Promise.ready(checked)))
                 .then(checked -> ingestions.created(id, checked.destination().id()))
-                .map(checked -> true);
+                .unit();
     }
 
     private IngestionPlan plan(Checked checked, SourceUri uri, SourceStream stream) {
@@ -149,7 +150,7 @@ final class StreamRestart {
     /**
      * After a commit of unknown outcome the ingestion job may exist, and then needs its producer.
      */
-    private Promise<Boolean> undo(SourceClient source, SourceStream stream, SqlError error) {
+    private Promise<Unit> undo(SourceClient source, SourceStream stream, SqlError error) {
         return error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
                 ? Promise.failed(error)
                 : StreamCreation.release(context, source, stream.id())

@@ -1,5 +1,7 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Phase;
@@ -11,7 +13,6 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
@@ -79,7 +80,7 @@ final class StreamRun {
     }
 
     /** Completes when the failover is due. Fails if a checkpoint does, as after a pause. */
-    Promise<Boolean> run() {
+    Promise<Unit> run() {
         progress.ended().onComplete(outcome -> flow.ifPresent(IngestionFlow::stop));
         every(FAILOVER_POLL_INTERVAL, this::pollFailoverTime);
         every(HEARTBEAT_INTERVAL, this::heartbeat);
@@ -124,7 +125,7 @@ final class StreamRun {
                 .flatMap(this::runFlow)
                 .onComplete(outcome -> {
                     if (outcome instanceof Promise.Failure<?> failure) {
-                        onFailure(failure.error());
+                        onFailure(SqlError.from(failure.error()));
                     } else {
                         replan();
                     }
@@ -143,7 +144,7 @@ final class StreamRun {
         IngestionState stored = progress.stored();
         if (stored.phase() == Phase.INITIAL_SCAN || stored.phase() == Phase.REPLICATING) {
             return stored.sourceAddresses().equals(source.addresses())
-                    ? Promise.ready(true)
+                    ? Promise.done()
                     : progress.save(state -> state.withSourceAddresses(source.addresses()));
         }
         return progress.save(state -> state.withSourceAddresses(source.addresses())
@@ -152,9 +153,9 @@ final class StreamRun {
                 .flatMap(split -> progress.save(state -> state.withPhase(Phase.INITIAL_SCAN)));
     }
 
-    private Promise<Boolean> runFlow(Placement placement) {
+    private Promise<Unit> runFlow(Placement placement) {
         if (isOver()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         IngestionFlow started = new IngestionFlow(placement, durable -> {
             if (progress.forward(durable)) {
@@ -187,11 +188,11 @@ final class StreamRun {
     /**
      * The job pauses rather than fails, so that a failover to the replicated time stays possible.
      */
-    private Promise<Boolean> pause() {
+    private Promise<Unit> pause() {
         return new StreamControl(context, new TenantSpec.ById(plan.destination().value()))
                 .pauseAfterError(job.record().claim())
-                .map(done -> true)
-                .recover(error -> Promise.ready(false));
+                .unit()
+                .recover(SqlError.class, error -> Promise.done());
     }
 
     // ---- periodic work; a failure is left to the next round

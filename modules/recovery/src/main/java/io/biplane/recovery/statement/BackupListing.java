@@ -1,5 +1,6 @@
 package io.biplane.recovery.statement;
 
+import io.biplane.base.async.Promise;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Layer;
 import io.biplane.recovery.format.Counts;
@@ -11,7 +12,6 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;

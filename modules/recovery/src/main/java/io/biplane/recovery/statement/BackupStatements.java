@@ -1,5 +1,6 @@
 package io.biplane.recovery.statement;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.backup.BackupJob;
@@ -11,7 +12,6 @@ import io.biplane.recovery.restore.RestorePlanner;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.control.ControlContext;
@@ -78,7 +78,7 @@ final class BackupStatements {
     private Promise<BackupCollection> listed(String collection) {
         return SystemPrivileges.has(context, SystemPrivilege.RESTORE)
                 .flatMap(may -> may
-                        ? Promise.ready(true)
+                        ? Promise.done()
                         : SystemPrivileges.require(context, SystemPrivilege.BACKUP))
                 .flatMap(allowed -> BackupCollection.open(collection, context));
     }
@@ -94,7 +94,7 @@ final class BackupStatements {
         return planner.plan(statement, session.path(), end)
                 .flatMap(planned -> Transactions.run(context.kv(), transaction -> {
                     planner.create(transaction, id, planned, 0);
-                    return Promise.ready(true);
+                    return Promise.done();
                 }))
                 .then(created -> jobs.notifyServers())
                 .flatMap(created -> statement.isDetached()

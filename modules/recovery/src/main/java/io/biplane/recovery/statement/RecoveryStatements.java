@@ -1,5 +1,6 @@
 package io.biplane.recovery.statement;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Span;
@@ -15,7 +16,6 @@ import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.ReplicationStatement;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 
 import java.util.List;

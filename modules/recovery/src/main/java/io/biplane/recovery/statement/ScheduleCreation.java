@@ -1,5 +1,6 @@
 package io.biplane.recovery.statement;
 
+import io.biplane.base.async.Promise;
 import io.biplane.recovery.backup.BackupJob;
 import io.biplane.recovery.backup.BackupPlanner;
 import io.biplane.recovery.backup.ScheduledBackups;
@@ -12,7 +13,6 @@ import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.TimestampText;

@@ -1,5 +1,6 @@
 package io.biplane.recovery.storage;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
@@ -10,7 +11,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Transactions;

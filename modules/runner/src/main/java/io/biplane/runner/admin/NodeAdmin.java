@@ -1,9 +1,10 @@
 package io.biplane.runner.admin;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.node.drain.NodeDrain;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,14 +105,14 @@ public final class NodeAdmin {
         return drain(node, rounds, -1).then(done -> operator.print("ok"));
     }
 
-    private Promise<Boolean> drain(int node, long roundsLeft, long printed) {
+    private Promise<Unit> drain(int node, long roundsLeft, long printed) {
         return operator.query("ALTER NODE " + node + " DRAIN").flatMap(rows -> {
             long remaining = Long.parseLong(rows.get(0).get(1));
             if (remaining != printed) {
                 operator.print(NodeDrain.progressLine(remaining, remaining == 0));
             }
             if (remaining == 0) {
-                return Promise.ready(true);
+                return Promise.done();
             }
             if (roundsLeft == 0) {
                 throw failure("drain timeout; the node stays draining, so run the command again");
@@ -124,7 +125,7 @@ public final class NodeAdmin {
     /** Checks the nodes and marks them as decommissioning; {@link #awaitDecommission} follows. */
     public Promise<?> startDecommission(List<Integer> nodes, Steps steps) {
         Promise<?> checked = steps == Steps.WITHOUT_CHECKS
-                ? Promise.ready(true)
+                ? Promise.done()
                 : alter(nodes, "CHECK DECOMMISSION").then(this::refuseIfBlocked);
         return steps == Steps.ONLY_CHECKS
                 ? checked.then(passed -> operator.print("ok"))
@@ -172,8 +173,8 @@ public final class NodeAdmin {
         });
     }
 
-    private Promise<Boolean> drainAll(List<Leaving> nodes) {
-        Promise<Boolean> all = Promise.ready(true);
+    private Promise<Unit> drainAll(List<Leaving> nodes) {
+        Promise<Unit> all = Promise.done();
         for (Leaving node : nodes) {
             if (node.isLive() && !node.membership().equals("decommissioned")) {
                 all = all.flatMap(previous -> drain(node.id(), Long.MAX_VALUE, -1));

@@ -1,5 +1,7 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
@@ -8,7 +10,6 @@ import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 
@@ -42,16 +43,16 @@ public interface ControlPlane {
      *     no server can use the old one any more, and fails with 40003 if that cannot be found out;
      *     otherwise when those have read that can be reached
      */
-    default Promise<Boolean> tellOfTables(boolean hasReplaced) {
-        return Promise.ready(true);
+    default Promise<Unit> tellOfTables(boolean hasReplaced) {
+        return Promise.done();
     }
 
     /**
      * Completes when each SQL server of the virtual cluster has read the descriptors again, or has
      * lost its lease. By default there are no others.
      */
-    default Promise<Boolean> awaitLeases() {
-        return Promise.ready(true);
+    default Promise<Unit> awaitLeases() {
+        return Promise.done();
     }
 
     /**
@@ -73,13 +74,13 @@ public interface ControlPlane {
     }
 
     /** Fails with 42501 unless the session's user may run the statement. By default it may. */
-    default Promise<Boolean> authorize(Restricted statement) {
-        return Promise.ready(true);
+    default Promise<Unit> authorize(Restricted statement) {
+        return Promise.done();
     }
 
     /** Fails with 42501 unless the session's user has the privilege. By default it has. */
-    default Promise<Boolean> require(SystemPrivilege privilege) {
-        return Promise.ready(true);
+    default Promise<Unit> require(SystemPrivilege privilege) {
+        return Promise.done();
     }
 
     /** Whether the session's user has the privilege. By default it has. */

@@ -1,9 +1,9 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -21,12 +21,12 @@ public interface DroppedData {
 
     /** Called while the catalog still has the table. */
     default Promise<?> table(KvTransaction transaction, QualifiedName name, long id) {
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     /** Likewise for all tables of a database. */
     default Promise<?> database(KvTransaction transaction, String name, List<Long> tables) {
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     default void index(KvTransaction transaction, TableDescriptor table, long id, String name) {}
@@ -37,6 +37,6 @@ public interface DroppedData {
      * @param newIds by the ids of the old indexes
      */
     default Promise<?> replaced(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
-        return Promise.ready(true);
+        return Promise.done();
     }
 }

@@ -1,6 +1,6 @@
 package io.biplane.sql.admin;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
 
 import org.jspecify.annotations.NullMarked;
 

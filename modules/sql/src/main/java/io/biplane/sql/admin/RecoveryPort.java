@@ -1,5 +1,6 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -7,7 +8,6 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.SqlType;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,8 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -18,10 +19,10 @@ public interface SchemaJobs {
     /**
      * Completes when a committed job has succeeded. Fails if it fails, is canceled or is paused.
      */
-    Promise<Boolean> await(long id);
+    Promise<Unit> await(long id);
 
     /**
      * Completes after a wait for another statement's job, which may have finished by then or not.
      */
-    Promise<Boolean> waitBehind(long id);
+    Promise<Unit> waitBehind(long id);
 }

@@ -1,7 +1,7 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.StatusStatement;
-import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 

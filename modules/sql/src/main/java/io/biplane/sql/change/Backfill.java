@@ -1,5 +1,7 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.catalog.ColumnDescriptor;
@@ -10,7 +12,6 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.plan.PartialIndexes;
 import io.biplane.sql.plan.PhysicalPlan;
@@ -74,7 +75,7 @@ public final class Backfill {
     }
 
     /** Buffers the writes for rows that {@code transaction} has read; fails with 23502 or 23505. */
-    public Promise<Boolean> write(List<ScanPage.Pair> pairs, KvTransaction transaction) {
+    public Promise<Unit> write(List<ScanPage.Pair> pairs, KvTransaction transaction) {
         IndexWriter indexes = new IndexWriter(stored, partial, eval, row -> {});
         for (ScanPage.Pair pair : pairs) {
             Key key = pair.key();

@@ -1,12 +1,13 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.operator.PlanExecutor;
 import io.biplane.sql.operator.PlanExecutor.Outcome;
@@ -29,15 +30,15 @@ public final class ChangeExecutor {
         }
         PhysicalPlan.Change change = (PhysicalPlan.Change) action;
         ChangeRun run = ChangeRun.of(change, context.transaction(), context);
-        Promise<Boolean> written = write(change, run);
+        Promise<Unit> written = write(change, run);
         return (change.rules().foreignKeys().isEmpty()
                         ? written
                         : written.flatMap(done -> ForeignKeyRun.finish(List.of(run.foreignKeys()))))
                 .map(done -> run.changed().outcome());
     }
 
-    private static Promise<Boolean> write(PhysicalPlan.Change change, ChangeRun run) {
-        Promise<Boolean> rows;
+    private static Promise<Unit> write(PhysicalPlan.Change change, ChangeRun run) {
+        Promise<Unit> rows;
         if (change instanceof PhysicalPlan.Insert insert) {
             rows = new InsertRun(insert, run).execute();
         } else if (change instanceof PhysicalPlan.Update update) {

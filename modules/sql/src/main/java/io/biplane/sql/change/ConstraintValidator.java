@@ -1,5 +1,7 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.bind.CheckExpressions;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -8,7 +10,6 @@ import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
 
@@ -41,22 +42,21 @@ public final class ConstraintValidator {
      *
      * @param rows a page of whole rows that {@code transaction} has read
      */
-    public Promise<Boolean> check(
-            List<Object[]> rows, KvTransaction transaction, EvalContext eval) {
+    public Promise<Unit> check(List<Object[]> rows, KvTransaction transaction, EvalContext eval) {
         return Promise.ready(constraint)
                 .flatMap(one -> one instanceof Constraint.ForeignKey key
                         ? check(Reference.of(catalog, table, key), rows, transaction)
                         : check((Constraint.Check) one, rows, eval));
     }
 
-    private Promise<Boolean> check(Constraint.Check check, List<Object[]> rows, EvalContext eval) {
+    private Promise<Unit> check(Constraint.Check check, List<Object[]> rows, EvalContext eval) {
         Evaluator condition = Evaluator.of(CheckExpressions.bind(table, check.sql()));
         return rows.stream().anyMatch(row -> condition.evaluate(row, eval).equals(false))
                 ? Promise.failed(Violations.checkOfOldRow(table, check.name()))
-                : Promise.ready(true);
+                : Promise.done();
     }
 
-    private Promise<Boolean> check(
+    private Promise<Unit> check(
             Reference reference, List<Object[]> rows, KvTransaction transaction) {
         ReferencedRows parents =
                 new ReferencedRows(reference, new StoredTable(tenantPrefix, reference.parent()));
@@ -70,7 +70,7 @@ public final class ConstraintValidator {
                     throw Violations.missingParent(reference, children.get(i)).toException();
                 }
             }
-            return true;
+            return Unit.UNIT;
         });
     }
 }

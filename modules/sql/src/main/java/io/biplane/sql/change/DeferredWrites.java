@@ -1,12 +1,12 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.Bytes;

@@ -1,5 +1,7 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.ast.ConstraintDefinition.Action;
@@ -8,7 +10,6 @@ import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.PhysicalPlan;
@@ -126,7 +127,7 @@ final class ForeignKeyLink {
     }
 
     /** Locks the child rows of the removed values, and deletes or updates them. */
-    Promise<Boolean> cascade(TreeMap<Key, Removal> removals, TableWriter writer) {
+    Promise<Unit> cascade(TreeMap<Key, Removal> removals, TableWriter writer) {
         StoredTable table = child.table();
         HeldRows found = context.heldRows();
         List<Key> keys = new ArrayList<>();
@@ -165,9 +166,9 @@ final class ForeignKeyLink {
     }
 
     /** Fails with 23503 if a child row has a value that is gone. */
-    Promise<Boolean> checkRemoved() {
+    Promise<Unit> checkRemoved() {
         if (forbidden.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         List<Key> values = List.copyOf(forbidden.keySet());
         // The write buffer answers this: the statement has written all of these keys.
@@ -188,8 +189,7 @@ final class ForeignKeyLink {
         });
     }
 
-    private Promise<Boolean> findChildren(
-            TreeMap<Key, Removal> removals, Consumer<Object[]> action) {
+    private Promise<Unit> findChildren(TreeMap<Key, Removal> removals, Consumer<Object[]> action) {
         ReferencingRows children = new ReferencingRows(reference, child.table());
         List<Span> spans = children.spans(
                 removals.values().stream().map(Removal::old).toList(), reference.parentOrdinals());
@@ -206,16 +206,16 @@ final class ForeignKeyLink {
      *
      * @param hasCascaded whether a cascade may have changed a child row again since it was reported
      */
-    Promise<Boolean> checkRequired(boolean hasCascaded) {
+    Promise<Unit> checkRequired(boolean hasCascaded) {
         if (required.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return new LockedRows(parent, parents.index(), FOR_SHARE, transaction)
                 .get(List.copyOf(required.keySet()))
                 .flatMap(found -> {
                     found.keySet().forEach(required::remove);
                     if (required.isEmpty()) {
-                        return Promise.ready(true);
+                        return Promise.done();
                     }
                     return hasCascaded
                             ? checkUnused()
@@ -228,7 +228,7 @@ final class ForeignKeyLink {
      * Fails with 23503 if a child row still has one of the values that are left in
      * {@link #required}.
      */
-    private Promise<Boolean> checkUnused() {
+    private Promise<Unit> checkUnused() {
         ReferencingRows children = new ReferencingRows(reference, child.table());
         return children.scan(
                 children.spans(required.values(), reference.childOrdinals()),

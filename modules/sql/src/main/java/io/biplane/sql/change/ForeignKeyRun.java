@@ -1,11 +1,12 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.change.ForeignKeyLink.Removal;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.PhysicalPlan;
 
@@ -58,8 +59,8 @@ final class ForeignKeyRun {
     }
 
     /** Ends a statement, which has one run for each of its changes. */
-    static Promise<Boolean> finish(List<ForeignKeyRun> runs) {
-        Promise<Boolean> done = Promise.ready(true);
+    static Promise<Unit> finish(List<ForeignKeyRun> runs) {
+        Promise<Unit> done = Promise.done();
         for (ForeignKeyRun run : runs) {
             done = done.flatMap(before -> run.cascade(new ArrayDeque<>()));
         }
@@ -71,7 +72,7 @@ final class ForeignKeyRun {
     }
 
     /** Cascades run in the order of the writes that caused them, since a key may change twice. */
-    private Promise<Boolean> cascade(ArrayDeque<Cascade> queue) {
+    private Promise<Unit> cascade(ArrayDeque<Cascade> queue) {
         for (ForeignKeyLink link : links) {
             TreeMap<Key, Removal> removals = link.takePending();
             if (!removals.isEmpty()) {
@@ -79,7 +80,7 @@ final class ForeignKeyRun {
             }
         }
         if (queue.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         Cascade next = queue.remove();
         hasCascaded = true;
@@ -100,8 +101,8 @@ final class ForeignKeyRun {
                 .flatMap(done -> cascade(queue));
     }
 
-    private Promise<Boolean> check(boolean hasAnyCascaded) {
-        Promise<Boolean> done = Promise.ready(true);
+    private Promise<Unit> check(boolean hasAnyCascaded) {
+        Promise<Unit> done = Promise.done();
         for (ForeignKeyLink link : links) {
             done = done.flatMap(
                     before -> shownFor(link.reference().parent().id(), link.checkRemoved()));
@@ -115,19 +116,21 @@ final class ForeignKeyRun {
                     .flatMap(link -> link.searched().stream())
                     .distinct()
                     .toList();
-            return searched.isEmpty()
-                    ? Promise.ready(true)
-                    : context.transaction().holdReads(searched);
+            return searched.isEmpty() ? Promise.done() : context.transaction().holdReads(searched);
         });
     }
 
     /**
      * An error's detail has a row's values, and the user may have no right to read another table.
      */
-    private Promise<Boolean> shownFor(long tableId, Promise<Boolean> step) {
+    private Promise<Unit> shownFor(long tableId, Promise<Unit> step) {
         return tableId == change.table().descriptor().id()
                 ? step
-                : step.recover(error -> Promise.failed(
-                        error.subject().equals(SqlError.Subject.NONE) ? error : error.detail("")));
+                : step.recover(
+                        SqlError.class,
+                        error -> Promise.failed(
+                                error.subject().equals(SqlError.Subject.NONE)
+                                        ? error
+                                        : error.detail("")));
     }
 }

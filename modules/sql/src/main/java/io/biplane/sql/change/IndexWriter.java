@@ -1,5 +1,7 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
@@ -7,7 +9,6 @@ import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
@@ -153,7 +154,7 @@ final class IndexWriter {
     }
 
     /** Writes the entries; 23505 if another row has a unique one's values. */
-    Promise<Boolean> write(KvTransaction transaction) {
+    Promise<Unit> write(KvTransaction transaction) {
         List<Key> wanted = new ArrayList<>();
         taken.forEach((key, entry) -> {
             if (!left.contains(key) && isChecked(entry)) {
@@ -176,7 +177,7 @@ final class IndexWriter {
         });
     }
 
-    private boolean buffer(KvTransaction transaction, TreeMap<Key, byte[]> stored) {
+    private Unit buffer(KvTransaction transaction, TreeMap<Key, byte[]> stored) {
         for (Removal removal : removals) {
             if (removal.unique().stream().noneMatch(entry -> entry.isTakenByAnother(stored))) {
                 left.add(removal.key());
@@ -196,6 +197,6 @@ final class IndexWriter {
             }
         });
         taken.forEach((key, entry) -> transaction.put(key, entry.index().value(entry.row())));
-        return true;
+        return Unit.UNIT;
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.ast.Statement.ConflictAction;
 import io.biplane.sql.bind.BoundStatement;
@@ -9,7 +11,6 @@ import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.operator.PlanExecutor;
@@ -41,13 +42,13 @@ final class InsertRun {
         this.run = run;
     }
 
-    Promise<Boolean> execute() {
+    Promise<Unit> execute() {
         return PlanExecutor.open(insert.source(), run.context())
                 .drain(run.context().heldRows())
                 .flatMap(rows -> check(rows).flatMap(_ -> execute(rows)));
     }
 
-    private Promise<Boolean> check(List<Object[]> rows) {
+    private Promise<Unit> check(List<Object[]> rows) {
         // UPSERT may replace some of a row's values by stored ones before it is checked.
         return PlanExecutor.forEach(
                 rows,
@@ -57,7 +58,7 @@ final class InsertRun {
                         : run.writer()::check);
     }
 
-    private Promise<Boolean> execute(List<Object[]> rows) {
+    private Promise<Unit> execute(List<Object[]> rows) {
         ConflictAction action = insert.onConflict();
         if (insert.update().isPresent()) {
             return insertOrUpdate(rows, insert.update().get());
@@ -93,7 +94,7 @@ final class InsertRun {
     }
 
     /** Leaves out, in their order, the rows whose unique values are taken; the others must fit. */
-    private Promise<Boolean> insertFree(List<Object[]> rows) {
+    private Promise<Unit> insertFree(List<Object[]> rows) {
         List<List<Key>> wanted = rows.stream()
                 .map(row -> insert.arbiters().stream()
                         .flatMap(arbiter -> conflictKey(arbiter, row).stream())
@@ -122,7 +123,7 @@ final class InsertRun {
     }
 
     /** @param action for a conflict on the primary key */
-    private Promise<Boolean> insert(List<Object[]> proposed, ConflictAction action) {
+    private Promise<Unit> insert(List<Object[]> proposed, ConflictAction action) {
         TreeSet<Key> seen = new TreeSet<>();
         List<Key> keys = new ArrayList<>(proposed.size());
         List<Object[]> rows = new ArrayList<>(proposed.size());
@@ -141,7 +142,7 @@ final class InsertRun {
             for (int i = 0; i < keys.size(); i++) {
                 writeBlind(keys.get(i), rows.get(i), action);
             }
-            return Promise.ready(true);
+            return Promise.done();
         }
         Promise<List<Optional<byte[]>>> read = action == ConflictAction.OVERWRITE
                 ? run.writes().get(keys, RowLock.FOR_UPDATE)
@@ -150,7 +151,7 @@ final class InsertRun {
             for (int i = 0; i < keys.size(); i++) {
                 write(keys.get(i), rows.get(i), existing.get(i), action);
             }
-            return true;
+            return Unit.UNIT;
         });
     }
 
@@ -203,8 +204,7 @@ final class InsertRun {
     /**
      * ON CONFLICT DO UPDATE. All arbiters have the same columns, so the first one finds a conflict.
      */
-    private Promise<Boolean> insertOrUpdate(
-            List<Object[]> rows, PhysicalPlan.ConflictUpdate update) {
+    private Promise<Unit> insertOrUpdate(List<Object[]> rows, PhysicalPlan.ConflictUpdate update) {
         int arbiter = insert.arbiters().get(0);
         List<Optional<Key>> keys =
                 rows.stream().map(row -> conflictKey(arbiter, row)).toList();
@@ -232,7 +232,7 @@ final class InsertRun {
                                                 ? add(rows.get(i), arbiter)
                                                 : update(source, update));
                     }
-                    return true;
+                    return Unit.UNIT;
                 }));
     }
 

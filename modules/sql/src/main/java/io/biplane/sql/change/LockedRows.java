@@ -1,10 +1,10 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 
 import org.jspecify.annotations.NullMarked;
@@ -35,7 +35,7 @@ final class LockedRows {
     /** The rows that exist, by the key of their entry. The lock is always on the row itself. */
     Promise<TreeMap<Key, Object[]>> get(List<Key> keys) {
         TreeMap<Key, Object[]> found = new TreeMap<>();
-        Promise<?> done = Promise.ready(true);
+        Promise<?> done = Promise.done();
         for (int from = 0; from < keys.size(); from += KEYS_MAX) {
             List<Key> batch = keys.subList(from, Math.min(keys.size(), from + KEYS_MAX));
             done = done.flatMap(before -> primaryKeys(batch)).flatMap(rows -> lock(rows, found));
@@ -59,7 +59,7 @@ final class LockedRows {
 
     private Promise<?> lock(List<Key> keys, Map<Key, Object[]> found) {
         if (keys.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return transaction.get(keys, lock).then(values -> {
             for (int i = 0; i < keys.size(); i++) {

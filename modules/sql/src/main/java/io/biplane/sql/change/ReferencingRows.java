@@ -1,5 +1,7 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.IndexDescriptor;
@@ -7,7 +9,6 @@ import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.KeyWriter;
 
@@ -85,14 +86,14 @@ final class ReferencingRows {
      * Passes every entry in the spans to {@code action}, as a row with at least the foreign key and
      * the primary key. The caller filters them.
      */
-    Promise<Boolean> scan(List<Span> spans, KvTransaction transaction, Consumer<Object[]> action) {
+    Promise<Unit> scan(List<Span> spans, KvTransaction transaction, Consumer<Object[]> action) {
         return scan(new ArrayDeque<>(spans), transaction, action);
     }
 
-    private Promise<Boolean> scan(
+    private Promise<Unit> scan(
             ArrayDeque<Span> left, KvTransaction transaction, Consumer<Object[]> action) {
         if (left.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         List<Span> batch = new ArrayList<>();
         while (!left.isEmpty() && batch.size() < SPANS_MAX) {

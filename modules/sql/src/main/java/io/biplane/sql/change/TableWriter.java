@@ -1,5 +1,7 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.bind.BoundConstraints;
 import io.biplane.sql.catalog.ColumnDescriptor;
@@ -7,7 +9,6 @@ import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
@@ -126,7 +127,7 @@ final class TableWriter {
     }
 
     /** Writes what has waited; 23505 if a key or a unique value is taken. Called once. */
-    Promise<Boolean> flush() {
+    Promise<Unit> flush() {
         return arriving.isEmpty() ? writeIndexes() : move().flatMap(done -> writeIndexes());
     }
 
@@ -135,12 +136,12 @@ final class TableWriter {
         return arriving.isEmpty() && indexes.isEmpty();
     }
 
-    private Promise<Boolean> writeIndexes() {
-        return indexes.isPresent() ? indexes.get().write(transaction) : Promise.ready(true);
+    private Promise<Unit> writeIndexes() {
+        return indexes.isPresent() ? indexes.get().write(transaction) : Promise.done();
     }
 
     /** The new keys must be free, or be left by other rows. */
-    private Promise<Boolean> move() {
+    private Promise<Unit> move() {
         List<Key> keys = new ArrayList<>(arriving.keySet());
         List<Object[]> rows = new ArrayList<>(arriving.values());
         return transaction.get(keys).map(existing -> {
@@ -151,7 +152,7 @@ final class TableWriter {
             }
             left.forEach(transaction::delete);
             arriving.forEach((key, row) -> transaction.put(key, table.value(row)));
-            return true;
+            return Unit.UNIT;
         });
     }
 }

@@ -1,9 +1,10 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.operator.Operator;
 import io.biplane.sql.operator.PlanExecutor;
 import io.biplane.sql.plan.PhysicalPlan;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
 final class UpdateRun {
     private UpdateRun() {}
 
-    static Promise<Boolean> update(PhysicalPlan.Update update, ChangeRun run) {
+    static Promise<Unit> update(PhysicalPlan.Update update, ChangeRun run) {
         TableDescriptor table = update.table().descriptor();
         List<Integer> ordinals =
                 update.sets().stream().map(PhysicalPlan.Set::ordinal).toList();
@@ -51,7 +52,7 @@ final class UpdateRun {
         return both;
     }
 
-    static Promise<Boolean> delete(PhysicalPlan.Delete delete, ChangeRun run) {
+    static Promise<Unit> delete(PhysicalPlan.Delete delete, ChangeRun run) {
         return forEach(delete, streams(delete, List.of()), run, row -> {
             run.writer().delete(row);
             run.changed().add(row);
@@ -85,7 +86,7 @@ final class UpdateRun {
     }
 
     /** Has {@code action} take all rows to change, locked: as they come, or all at once. */
-    private static Promise<Boolean> forEach(
+    private static Promise<Unit> forEach(
             PhysicalPlan.Change change,
             boolean isStreaming,
             ChangeRun run,

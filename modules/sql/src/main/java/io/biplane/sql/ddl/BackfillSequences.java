@@ -1,5 +1,7 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.TableNames;
@@ -11,7 +13,6 @@ import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.SequenceFunctions;
@@ -61,7 +62,7 @@ final class BackfillSequences implements SessionInfo {
     }
 
     /** Completes when there are values for so many rows. */
-    Promise<Boolean> reserve(int rows) {
+    Promise<Unit> reserve(int rows) {
         for (Map.Entry<QualifiedName, ArrayDeque<Long>> values : reserved.entrySet()) {
             int lacking = rows * Collections.frequency(called, values.getKey())
                     - values.getValue().size();
@@ -73,7 +74,7 @@ final class BackfillSequences implements SessionInfo {
                         .flatMap(taken -> reserve(rows));
             }
         }
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     private Promise<SequenceRows.Reserved> take(

@@ -1,9 +1,10 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
 
@@ -84,8 +85,10 @@ public final class CatalogCache {
                 snapshot = Optional.of(success.value());
             }
         });
-        return load.recover(error -> error.isRetryable() && attempt < RETRIES_MAX
-                ? load(connection, work, attempt + 1)
-                : Promise.failed(error));
+        return load.recover(
+                SqlError.class,
+                error -> error.isRetryable() && attempt < RETRIES_MAX
+                        ? load(connection, work, attempt + 1)
+                        : Promise.failed(error));
     }
 }

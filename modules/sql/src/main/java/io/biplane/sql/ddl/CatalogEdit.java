@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.TableName;
@@ -8,7 +9,6 @@ import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 

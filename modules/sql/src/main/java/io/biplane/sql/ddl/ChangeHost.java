@@ -1,8 +1,9 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.scalar.EvalContext;
 
@@ -29,7 +30,7 @@ public interface ChangeHost {
      * Commits {@code writes} to the catalog together with the progress, and tries again after
      * conflicts. Fails if the job was paused, canceled or adopted.
      */
-    Promise<Boolean> step(Progress progress, Function<KvTransaction, Promise<Boolean>> writes);
+    Promise<Unit> step(Progress progress, Function<KvTransaction, Promise<Unit>> writes);
 
     /** The cursor of the last step. */
     byte[] cursor();
@@ -44,10 +45,10 @@ public interface ChangeHost {
     <T> Promise<T> read(Function<KvTransaction, Promise<T>> body);
 
     /** Completes when no SQL server can write by a descriptor that was replaced before the call. */
-    Promise<Boolean> awaitLeases();
+    Promise<Unit> awaitLeases();
 
     /** Accounts for the CPU time of that many rows. */
-    Promise<Boolean> work(int rows);
+    Promise<Unit> work(int rows);
 
     /** For defaults, index predicates and CHECK constraints. */
     EvalContext eval();

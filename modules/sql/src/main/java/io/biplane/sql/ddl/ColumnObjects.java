@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Statement;
@@ -12,7 +13,6 @@ import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.Kind;

@@ -1,12 +1,12 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.pgcatalog.ListedConstraint;
 import io.biplane.sql.types.SqlType;
 
@@ -47,7 +47,7 @@ final class ConstraintStatements {
     Promise<?> addForeignKeys(Statement.CreateTable create, long id, Set<Long> made) {
         List<ConstraintDefinition> keys = foreignKeys(create);
         if (keys.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return store.load(transaction).flatMap(catalog -> {
             TableDescriptor table = catalog.table(id).orElseThrow();
@@ -64,7 +64,7 @@ final class ConstraintStatements {
             parents.keySet().removeAll(made);
             parents.keySet().forEach(parent -> store.unmark(transaction, parent));
             return parents.isEmpty()
-                    ? Promise.ready(true)
+                    ? Promise.done()
                     : session.endLeases()
                             .apply(parents.values().stream()
                                     .map(catalog::qualifiedName)

@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.bind.TableNames;
@@ -10,7 +11,6 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.SqlType;
 
@@ -83,7 +83,7 @@ record NewObject(QualifiedName name, long databaseId, long id, Acl acl) {
      * writes that nobody can read.
      */
     static Promise<?> whenFree(CatalogStore.NameEntry entry, SchemaSession session) {
-        return entry.mayBeLeased() ? session.leaseWait().get() : Promise.ready(true);
+        return entry.mayBeLeased() ? session.leaseWait().get() : Promise.done();
     }
 
     /** The first version of {@code model} at this place. */

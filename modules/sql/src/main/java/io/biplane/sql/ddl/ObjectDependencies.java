@@ -1,5 +1,7 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.bind.Views;
@@ -14,7 +16,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
-import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -77,9 +78,9 @@ final class ObjectDependencies {
         detach(doomed, other -> true, drop.isCascade(), changed);
         changed.keySet().removeAll(doomed.keySet());
         changed.values().forEach(edit::change);
-        Promise<?> all = Promise.ready(true);
+        Promise<?> all = Promise.done();
         for (TableDescriptor object : doomed.values()) {
-            all = all.flatMap(done -> remove(object).map(removed -> true));
+            all = all.flatMap(done -> remove(object).unit());
         }
         return all;
     }
@@ -158,7 +159,7 @@ final class ObjectDependencies {
                 || object.info().type() == ObjectType.SEQUENCE;
         Promise<?> cleared = hasRows
                 ? edit.session().dropped().table(edit.transaction(), name, object.id())
-                : Promise.ready(true);
+                : Promise.done();
         return cleared.then(done -> edit.store().drop(edit.transaction(), object.id(), name));
     }
 
@@ -192,8 +193,8 @@ final class ObjectDependencies {
      * Drops the sequences of columns that {@code table}, in its next version, no longer has. One
      * that is still called stays, without an owner.
      */
-    Promise<Boolean> dropOrphans(TableDescriptor table) {
-        Promise<Boolean> all = Promise.ready(true);
+    Promise<Unit> dropOrphans(TableDescriptor table) {
+        Promise<Unit> all = Promise.done();
         for (TableDescriptor sequence : owned.getOrDefault(table.id(), List.of())) {
             SequenceDefinition definition = sequence.info().sequence().orElseThrow();
             if (table.ordinalOfId(definition.owner().orElseThrow().column()).isPresent()) {
@@ -206,7 +207,7 @@ final class ObjectDependencies {
                         .info(sequence.info().with(definition.ownedBy(Optional.empty())))
                         .build());
             } else {
-                all = all.flatMap(done -> remove(sequence).map(removed -> true));
+                all = all.flatMap(done -> remove(sequence).unit());
             }
         }
         return all;

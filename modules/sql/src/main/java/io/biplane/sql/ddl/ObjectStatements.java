@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
@@ -13,7 +14,6 @@ import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Acl;
 
 import org.jspecify.annotations.NullMarked;
@@ -52,7 +52,7 @@ final class ObjectStatements {
         if (statement instanceof ObjectStatement.Rename rename) {
             return edit.find(rename.type(), rename.name(), rename.isIfExists())
                     .<Promise<?>>map(object -> rename(object, rename.newName()))
-                    .orElseGet(() -> Promise.ready(true));
+                    .orElseGet(() -> Promise.done());
         }
         if (statement instanceof ObjectStatement.Drop drop) {
             return new ObjectDependencies(edit).drop(drop);
@@ -65,7 +65,7 @@ final class ObjectStatements {
         } else {
             throw InvariantViolation.noCase(statement);
         }
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     private Promise<?> createSchema(ObjectStatement.CreateSchema create) {
@@ -83,7 +83,7 @@ final class ObjectStatements {
         }
         if (TableNames.isBuiltIn(name.table()) || edit.catalog().table(full).isPresent()) {
             if (create.isIfNotExists()) {
-                return Promise.ready(true);
+                return Promise.done();
             }
             throw NewObject.taken(ObjectType.SCHEMA, name.table(), name.position());
         }

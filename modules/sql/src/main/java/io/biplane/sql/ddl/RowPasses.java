@@ -1,5 +1,7 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Key;
@@ -13,7 +15,6 @@ import io.biplane.sql.change.Backfill;
 import io.biplane.sql.change.ConstraintValidator;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnPriority;
@@ -70,9 +71,9 @@ final class RowPasses {
     }
 
     /** Runs the backfill from its last checkpoint. */
-    Promise<Boolean> backfill() {
+    Promise<Unit> backfill() {
         if (!backfill.isNeeded()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         Key start = stored.primary().prefix();
         byte[] cursor = host.cursor();
@@ -87,17 +88,17 @@ final class RowPasses {
     }
 
     /** Rows beyond today's last one are written by servers that know the change. */
-    private Promise<Boolean> backfillFrom(Key start) {
+    private Promise<Unit> backfillFrom(Key start) {
         return host.read(transaction -> lastKey(transaction, stored.primary().span()))
                 .flatMap(last -> last.isEmpty() || last.get().compareTo(start) < 0
-                        ? Promise.ready(true)
+                        ? Promise.done()
                         : chunks(new Span(start, last.get().next())))
                 .flatMap(done -> backfill.fillsColumns()
                         ? all((rows, transaction) ->
                                 Promise.ready(rows.stream().allMatch(backfill::isFilled)))
                         : Promise.ready(true))
                 .flatMap(isFilled -> isFilled
-                        ? Promise.ready(true)
+                        ? Promise.done()
                         : backfillFrom(stored.primary().prefix()));
     }
 
@@ -109,23 +110,24 @@ final class RowPasses {
                         : Promise.ready(page.rows().stream().findFirst().map(ScanPage.Pair::key)));
     }
 
-    private Promise<Boolean> chunks(Span all) {
-        Promise<Boolean> done = Promise.pending();
+    private Promise<Unit> chunks(Span all) {
+        Promise<Unit> done = Promise.pending();
         nextChunk(all, done);
         return done;
     }
 
-    private void nextChunk(Span rest, Promise<Boolean> done) {
+    private void nextChunk(Span rest, Promise<Unit> done) {
         host.write(
                         chunkRows == 1 ? TxnPriority.NORMAL : TxnPriority.LOW,
                         transaction -> chunk(transaction, rest))
                 .flatMap(this::onWritten)
-                .recover(error -> onFailed(error, rest))
+                .recover(SqlError.class, error -> onFailed(error, rest))
                 .onComplete(outcome -> {
                     if (outcome instanceof Promise.Success<Optional<Span>> next) {
                         next.value()
                                 .ifPresentOrElse(
-                                        span -> nextChunk(span, done), () -> done.complete(true));
+                                        span -> nextChunk(span, done),
+                                        () -> done.complete(Unit.UNIT));
                     } else {
                         done.fail(((Promise.Failure<Optional<Span>>) outcome).error());
                     }
@@ -175,7 +177,7 @@ final class RowPasses {
         return host.step(
                         new ChangeHost.Progress(
                                 progress.fraction(), status, cursor, progress.isPublished()),
-                        transaction -> Promise.ready(true))
+                        transaction -> Promise.done())
                 .map(saved -> page.resume());
     }
 
@@ -188,24 +190,25 @@ final class RowPasses {
     }
 
     /** Checks the new constraints; fails with 23502, 23503 or 23514. */
-    Promise<Boolean> validate(CatalogSnapshot catalog) {
+    Promise<Unit> validate(CatalogSnapshot catalog) {
         TableDescriptor table = stored.descriptor();
         List<ConstraintValidator> validators = change.validated().stream()
                 .filter(table.constraints()::has)
                 .map(name -> new ConstraintValidator(tenantPrefix, catalog, table, name))
                 .toList();
         if (validators.isEmpty() && change.notNull().isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return all((rows, transaction) -> {
-            rows.forEach(row -> Backfill.checkNotNull(table, row));
-            Promise<Boolean> checked = Promise.ready(true);
-            for (ConstraintValidator validator : validators) {
-                checked =
-                        checked.flatMap(before -> validator.check(rows, transaction, host.eval()));
-            }
-            return checked;
-        });
+                    rows.forEach(row -> Backfill.checkNotNull(table, row));
+                    Promise<Unit> checked = Promise.done();
+                    for (ConstraintValidator validator : validators) {
+                        checked = checked.flatMap(
+                                before -> validator.check(rows, transaction, host.eval()));
+                    }
+                    return checked.map(_ -> true);
+                })
+                .unit();
     }
 
     /** Whether all pages pass. They are of one snapshot, so that no row can move past the scan. */

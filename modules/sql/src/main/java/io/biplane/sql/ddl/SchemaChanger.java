@@ -1,5 +1,7 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.Constraint;
@@ -13,7 +15,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.AlterSyntax;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.scalar.Evaluator;
@@ -46,7 +47,7 @@ public final class SchemaChanger {
     }
 
     /** Completes the change. After an error that is not transient, call {@link #revert}. */
-    public Promise<Boolean> run() {
+    public Promise<Unit> run() {
         return advance().then(done -> {
             if (!host.isPublished()) {
                 throw dropped();
@@ -55,7 +56,7 @@ public final class SchemaChanger {
     }
 
     /** Removes what the change has added. One that is published is completed instead. */
-    public Promise<Boolean> revert() {
+    public Promise<Unit> revert() {
         return host.read(store::load)
                 .flatMap(catalog -> own(catalog)
                         .filter(table -> change(table).isAdding())
@@ -67,9 +68,9 @@ public final class SchemaChanger {
                                                     transaction,
                                                     ChangePhases.rolledBack(
                                                             own(now).orElseThrow()));
-                                            return true;
+                                            return Unit.UNIT;
                                         })))
-                        .orElseGet(() -> Promise.ready(true)))
+                        .orElseGet(() -> Promise.done()))
                 .flatMap(stored -> advance());
     }
 
@@ -81,14 +82,14 @@ public final class SchemaChanger {
                 table.next().change(Optional.of(change(table).runBy(jobId))).build());
     }
 
-    private Promise<Boolean> advance() {
+    private Promise<Unit> advance() {
         return host.read(store::load)
                 .flatMap(catalog -> host.awaitLeases()
                         .flatMap(released -> own(catalog)
                                 .map(table -> work(catalog, table)
                                         .flatMap(done -> leave(table))
                                         .flatMap(left -> advance()))
-                                .orElseGet(() -> Promise.ready(true))));
+                                .orElseGet(() -> Promise.done())));
     }
 
     private Optional<TableDescriptor> own(CatalogSnapshot catalog) {
@@ -101,11 +102,11 @@ public final class SchemaChanger {
         return table.change().orElseThrow();
     }
 
-    private Promise<Boolean> work(CatalogSnapshot catalog, TableDescriptor table) {
+    private Promise<Unit> work(CatalogSnapshot catalog, TableDescriptor table) {
         Phase phase = change(table).phase();
         RowPasses rows = new RowPasses(host, tenantPrefix, table, progress(phase));
         return switch (phase) {
-            case STARTING, DROPPING -> Promise.ready(true);
+            case STARTING, DROPPING -> Promise.done();
             case BACKFILLING, CLEARING -> rows.backfill();
             case VALIDATING -> rows.validate(catalog);
         };
@@ -126,7 +127,7 @@ public final class SchemaChanger {
     }
 
     /** Stores the version that follows the phase of {@code known}. */
-    private Promise<Boolean> leave(TableDescriptor known) {
+    private Promise<Unit> leave(TableDescriptor known) {
         PendingChange change = change(known);
         Phase next = switch (change.phase()) {
             case STARTING -> Phase.BACKFILLING;
@@ -150,7 +151,7 @@ public final class SchemaChanger {
                     return next == Phase.DROPPING
                             ? host.dropped()
                                     .replaced(transaction, tableId, ChangePhases.copies(table))
-                                    .map(moved -> true)
+                                    .unit()
                             : editor.dropOrphanedSequences();
                 }));
     }

@@ -1,9 +1,10 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SearchPath;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.style.TextSettings;
 
@@ -40,7 +41,7 @@ public record SchemaSession(
         boolean isAlone,
 
         Supplier<Promise<?>> leaseWait,
-        Function<List<QualifiedName>, Promise<Boolean>> endLeases,
+        Function<List<QualifiedName>, Promise<Unit>> endLeases,
         DroppedData dropped,
         Optional<CopiedRows> copied) {
     /** The name of the current database, which may not exist. */

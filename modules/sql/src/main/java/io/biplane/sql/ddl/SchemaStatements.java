@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
@@ -15,7 +16,6 @@ import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
@@ -110,7 +110,7 @@ public final class SchemaStatements {
                                     create.name(),
                                     create.isIfNotExists())
                             .flatMap(place -> place.isEmpty()
-                                    ? Promise.ready(true)
+                                    ? Promise.done()
                                     : objects.link(place.get().holding(model), create.columns())
                                             .flatMap(table -> {
                                                 store.create(
@@ -119,7 +119,7 @@ public final class SchemaStatements {
                                                 return new ConstraintStatements(
                                                                 store, transaction, session)
                                                         .addForeignKeys(create, table.id(), made)
-                                                        .map(done -> true);
+                                                        .unit();
                                             }));
                 })
                 .map(done -> "CREATE TABLE");

@@ -1,5 +1,7 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.bind.TableNames;
@@ -11,7 +13,6 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
-import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -62,7 +63,7 @@ final class SequenceStatements {
     Promise<?> alter(ObjectStatement.AlterSequence alter) {
         return edit.find(ObjectType.SEQUENCE, alter.name(), alter.isIfExists())
                 .<Promise<?>>map(sequence -> alter(sequence, new SequenceOptions(alter.options())))
-                .orElseGet(() -> Promise.ready(true));
+                .orElseGet(() -> Promise.done());
     }
 
     Promise<?> alter(TableDescriptor sequence, SequenceOptions options) {
@@ -84,12 +85,12 @@ final class SequenceStatements {
     }
 
     /** TRUNCATE … RESTART IDENTITY. */
-    Promise<Boolean> restartOwnedBy(TableDescriptor table) {
-        Promise<Boolean> all = Promise.ready(true);
+    Promise<Unit> restartOwnedBy(TableDescriptor table) {
+        Promise<Unit> all = Promise.done();
         for (TableDescriptor sequence : ObjectLinks.ownedBy(edit.catalog(), table)) {
             long start = sequence.info().sequence().orElseThrow().start();
             all = all.flatMap(
-                    done -> change(sequence, state -> state.then(start, false)).map(state -> true));
+                    done -> change(sequence, state -> state.then(start, false)).unit());
         }
         return all;
     }

@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
@@ -19,7 +20,6 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Null;

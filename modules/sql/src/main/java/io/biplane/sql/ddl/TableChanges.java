@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
@@ -18,7 +19,6 @@ import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.AlterSyntax;
 import io.biplane.sql.parse.Unparser;
 
@@ -200,7 +200,7 @@ public final class TableChanges {
                 .filter(id -> made.contains(editor.table().id()) && !made.contains(id))
                 .map(id -> catalog.qualifiedName(catalog.table(id).orElseThrow()))
                 .toList();
-        return (leased.isEmpty() ? Promise.ready(true) : session.endLeases().apply(leased))
+        return (leased.isEmpty() ? Promise.done() : session.endLeases().apply(leased))
                 .map(ended -> store(editor, change));
     }
 
@@ -269,9 +269,9 @@ public final class TableChanges {
                 .filter(table -> !made.contains(table.id()))
                 .map(catalog::qualifiedName)
                 .toList();
-        return (leased.isEmpty() ? Promise.ready(true) : session.endLeases().apply(leased))
+        return (leased.isEmpty() ? Promise.done() : session.endLeases().apply(leased))
                 .flatMap(ended -> {
-                    Promise<?> all = Promise.ready(true);
+                    Promise<?> all = Promise.done();
                     for (TableDescriptor table : tables) {
                         all = all.flatMap(before -> truncate(table, truncate.restartsIdentity()));
                     }
@@ -299,6 +299,6 @@ public final class TableChanges {
                 .replaced(transaction, table.id(), newIds)
                 .flatMap(done -> restartsIdentity
                         ? new SequenceStatements(objects()).restartOwnedBy(table)
-                        : Promise.ready(true));
+                        : Promise.done());
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
@@ -18,7 +20,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
@@ -166,10 +167,10 @@ final class TableEditor {
     }
 
     /** Drops the sequences of the columns that the edits have removed. */
-    Promise<Boolean> dropOrphanedSequences() {
+    Promise<Unit> dropOrphanedSequences() {
         return table.columns().size()
                         == read.table(table.id()).orElseThrow().columns().size()
-                ? Promise.ready(true)
+                ? Promise.done()
                 : new ObjectDependencies(objects()).dropOrphans(table);
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
@@ -12,7 +13,6 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.catalog.ViewDefinition;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 
@@ -44,7 +44,7 @@ final class ViewStatements {
                 .filter(any -> create.isOrReplace());
         if (old.isPresent()) {
             replace(TableNames.ofType(old.get(), ObjectType.VIEW, create.name()), query, columns);
-            return Promise.ready(true);
+            return Promise.done();
         }
         return edit.place(ObjectType.VIEW, create)
                 .then(place -> place.ifPresent(free -> edit.create(

@@ -1,5 +1,6 @@
 package io.biplane.sql.error;
 
+import io.biplane.base.async.Problem;
 import io.biplane.base.invariant.Invariant;
 
 /**
@@ -13,7 +14,8 @@ import io.biplane.base.invariant.Invariant;
  * @param subject what of the schema it is about; known on the statement's gateway only
  */
 public record SqlError(
-        SqlState state, String message, int position, String hint, String detail, Subject subject) {
+        SqlState state, String message, int position, String hint, String detail, Subject subject)
+        implements Problem {
     /**
      * An object of the schema that was violated; empty texts for what it is not about. Source:
      * PostgreSQL 15 manual §55.8, which has them for class 23.
@@ -35,6 +37,13 @@ public record SqlError(
 
     public static SqlError of(SqlState state, String message) {
         return new SqlError(state, message, 0, "", "", Subject.NONE);
+    }
+
+    /** A problem as a client sees it. One that no layer has translated is an internal error. */
+    public static SqlError from(Problem problem) {
+        return problem instanceof SqlError error
+                ? error
+                : of(SqlState.INTERNAL_ERROR, problem.message());
     }
 
     /**

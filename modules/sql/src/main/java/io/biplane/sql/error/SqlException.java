@@ -1,16 +1,15 @@
 package io.biplane.sql.error;
 
-/**
- * Carries a {@link SqlError} up the stack or through a promise. It has no stack trace: it is an
- * answer to a user, and filling traces would dominate the cost of failing statements.
- */
-public final class SqlException extends RuntimeException {
+import io.biplane.base.async.ProblemException;
+
+/** Carries a {@link SqlError} up the stack or through a promise. */
+public final class SqlException extends ProblemException {
     private static final long serialVersionUID = 1L;
 
     private final transient SqlError error;
 
     public SqlException(SqlError error) {
-        super(error.toString(), null, false, false);
+        super(error.toString());
         this.error = error;
     }
 
@@ -22,6 +21,7 @@ public final class SqlException extends RuntimeException {
         this(SqlError.of(state, message).at(position));
     }
 
+    @Override
     public SqlError error() {
         return error;
     }

@@ -1,5 +1,6 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 
@@ -43,12 +44,14 @@ public final class Cancellation {
      */
     public <T> Promise<T> orUnknown(String what, Promise<T> change) {
         return orCancelled(change)
-                .recover(error -> change.isComplete()
-                        ? change
-                        : Promise.failed(SqlError.of(
-                                SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                                error.message() + "; " + what
-                                        + " goes on in the background and may fail")));
+                .recover(
+                        SqlError.class,
+                        error -> change.isComplete()
+                                ? change
+                                : Promise.failed(SqlError.of(
+                                        SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                                        error.message() + "; " + what
+                                                + " goes on in the background and may fail")));
     }
 
     /** What comes first: {@code promise}, or the cancellation. */

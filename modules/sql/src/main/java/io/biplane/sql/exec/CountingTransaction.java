@@ -1,5 +1,7 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -32,7 +34,7 @@ public final class CountingTransaction implements KvTransaction {
 
     @Override
     public Promise<List<Optional<byte[]>>> get(List<Key> keys, RowLock lock) {
-        return countedGet(() -> inner.get(keys, lock)).recover(this::stopWaiting);
+        return countedGet(() -> inner.get(keys, lock)).recover(SqlError.class, this::stopWaiting);
     }
 
     private Promise<List<Optional<byte[]>>> countedGet(
@@ -59,7 +61,7 @@ public final class CountingTransaction implements KvTransaction {
     @Override
     public Promise<ScanPage> scan(Span span, int maxRows, boolean reverse, RowLock lock) {
         return countedScan(() -> inner.scan(span, maxRows, reverse, lock))
-                .recover(this::stopWaiting);
+                .recover(SqlError.class, this::stopWaiting);
     }
 
     @Override
@@ -68,7 +70,7 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     @Override
-    public Promise<Boolean> holdReads(List<Span> spans) {
+    public Promise<Unit> holdReads(List<Span> spans) {
         return counted(() -> inner.holdReads(spans));
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 

@@ -1,5 +1,7 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
+
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,5 +1,7 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -74,8 +76,8 @@ public interface KvTransaction {
      * {@link #newSnapshot}. Fails with 40001 if one has changed already, so that the statement can
      * run again with its locks.
      */
-    default Promise<Boolean> holdReads(List<Span> spans) {
-        return Promise.ready(true);
+    default Promise<Unit> holdReads(List<Span> spans) {
+        return Promise.done();
     }
 
     /** Has no effect after the first lock. */
@@ -168,7 +170,7 @@ public interface KvTransaction {
     default <T> Promise<T> commitAfter(Function<KvTransaction, Promise<T>> body) {
         return Promise.ready(this)
                 .flatMap(body)
-                .recover(error -> {
+                .recover(SqlError.class, error -> {
                     rollback();
                     return Promise.failed(error);
                 })

@@ -1,5 +1,7 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.error.SqlError;
 
 import java.util.ArrayList;
@@ -66,8 +68,8 @@ public final class StatementBounds {
     }
 
     /** Waits without using the CPU, unless the statement is cancelled first. */
-    public Promise<Boolean> sleep(long nanos) {
-        return nanos == 0 ? Promise.ready(true) : cancellation.orCancelled(yielding.sleep(nanos));
+    public Promise<Unit> sleep(long nanos) {
+        return nanos == 0 ? Promise.done() : cancellation.orCancelled(yielding.sleep(nanos));
     }
 
     /** An account for rows that outlast their statement. */

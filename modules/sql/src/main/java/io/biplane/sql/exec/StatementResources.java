@@ -1,5 +1,8 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
+import io.biplane.sql.error.SqlError;
+
 /**
  * What one statement, or a flow on its behalf, works with.
  *
@@ -52,7 +55,7 @@ public record StatementResources(
         if (run.isComplete() && !slice.isOver()) {
             return run;
         }
-        return run.recover(error -> afterTurns(Promise.failed(error)))
+        return run.recover(SqlError.class, error -> afterTurns(Promise.failed(error)))
                 .flatMap(value -> afterTurns(Promise.ready(value)));
     }
 

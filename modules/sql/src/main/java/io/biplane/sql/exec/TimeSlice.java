@@ -1,5 +1,7 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -47,8 +49,8 @@ public final class TimeSlice implements LongConsumer {
         Promise<Long> yield(long rows);
 
         /** Complete after so much virtual time; at once for callers that have no clock. */
-        default Promise<Boolean> sleep(long nanos) {
-            return Promise.ready(true);
+        default Promise<Unit> sleep(long nanos) {
+            return Promise.done();
         }
     }
 

@@ -4,7 +4,7 @@
  * <p>Entry types: {@link io.biplane.sql.exec.KvTransaction} and
  * {@link io.biplane.sql.exec.KvConnection} for whoever provides storage,
  * {@link io.biplane.sql.exec.LeafTransaction} for reads on behalf of others,
- * {@link io.biplane.sql.exec.Promise} for everything that takes time.
+ * {@link io.biplane.base.async.Promise} for everything that takes time.
  *
  * <p>Leaves out: where keys live, how transactions are made serializable, time-outs, back-off. The
  * adapter behind the port knows these.

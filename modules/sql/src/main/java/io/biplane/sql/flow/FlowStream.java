@@ -1,6 +1,6 @@
 package io.biplane.sql.flow;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
 
 /**
  * The receiving end of a flow. At most one {@code next()} is outstanding, none follows the last

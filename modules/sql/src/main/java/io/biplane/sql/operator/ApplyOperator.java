@@ -1,7 +1,8 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.relation.Rel.JoinKind;
 import io.biplane.sql.scalar.Evaluator;
@@ -57,7 +58,7 @@ final class ApplyOperator implements Operator {
     }
 
     /** Joins the rows from {@code index} on. */
-    private Promise<Boolean> join(List<Object[]> rows, int index, List<Object[]> joined) {
+    private Promise<Unit> join(List<Object[]> rows, int index, List<Object[]> joined) {
         for (int i = index; i < rows.size(); i++) {
             Object[] row = rows.get(i);
             if (guard.isPresent() && !guard.get().isTrue(row, context.eval())) {
@@ -81,7 +82,7 @@ final class ApplyOperator implements Operator {
             }
             add(row, matches, joined);
         }
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     /** Values that are merely equal may give other rows. */

@@ -1,7 +1,7 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.Promise;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.sql.codec.EncodedPlan;
 import io.biplane.sql.codec.PlanCodec;
@@ -9,7 +10,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.LeafTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementResources;
 import io.biplane.sql.flow.FlowBatch;
 import io.biplane.sql.flow.FlowPort;
@@ -122,7 +122,7 @@ final class DistributedRead {
             PhysicalPlan.Read plan, ExecContext context, FlowPort flows, List<List<Piece>> places) {
         LeafState state = context.transaction().leaf().orElseThrow();
         DistributedRead attempt = new DistributedRead(plan, context, flows, state);
-        return attempt.tryRun(places).recover(error -> {
+        return attempt.tryRun(places).recover(SqlError.class, error -> {
             attempt.close();
             if (!isWorthRerunning(error)) {
                 return Promise.failed(error);

@@ -1,9 +1,9 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.LeafTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementResources;
 import io.biplane.sql.flow.FlowBatch;
 import io.biplane.sql.flow.FlowPlans;

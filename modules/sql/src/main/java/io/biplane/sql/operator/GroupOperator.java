@@ -1,7 +1,7 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;

@@ -1,9 +1,9 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.types.KeyWriter;

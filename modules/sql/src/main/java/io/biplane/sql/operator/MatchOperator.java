@@ -1,9 +1,9 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Query.Combination;
 import io.biplane.sql.ast.Query.SetOperator;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.Promise;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,9 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.Promise;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,13 +30,13 @@ public interface Operator {
      * Hands all rows to {@code taker}, batch by batch; complete after the last. A loop rather than
      * a chain of promises, whose memory would grow with the input.
      */
-    default Promise<Boolean> drainTo(Consumer<List<Object[]>> taker) {
-        Promise<Boolean> done = Promise.pending();
+    default Promise<Unit> drainTo(Consumer<List<Object[]>> taker) {
+        Promise<Unit> done = Promise.pending();
         drainTo(taker, done);
         return done;
     }
 
-    private void drainTo(Consumer<List<Object[]>> taker, Promise<Boolean> done) {
+    private void drainTo(Consumer<List<Object[]>> taker, Promise<Unit> done) {
         try {
             boolean isOver = false;
             while (!isOver) {
@@ -57,9 +58,7 @@ public interface Operator {
 
     /** Whether more will come. */
     private static boolean take(
-            Promise.Outcome<RowBatch> arrived,
-            Consumer<List<Object[]>> taker,
-            Promise<Boolean> done) {
+            Promise.Outcome<RowBatch> arrived, Consumer<List<Object[]>> taker, Promise<Unit> done) {
         if (arrived instanceof Promise.Failure<RowBatch> failure) {
             done.fail(failure.error());
             return false;
@@ -72,7 +71,7 @@ public interface Operator {
             return false;
         }
         if (batch.isLast()) {
-            done.complete(true);
+            done.complete(Unit.UNIT);
         }
         return !batch.isLast();
     }

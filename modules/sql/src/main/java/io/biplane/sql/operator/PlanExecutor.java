@@ -1,9 +1,10 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.plan.PlanNode;
@@ -54,7 +55,7 @@ public final class PlanExecutor {
     }
 
     /** Hands all rows to {@code action}, and lets others have their turn if that takes long. */
-    public static Promise<Boolean> forEach(
+    public static Promise<Unit> forEach(
             Operator rows, ExecContext context, Consumer<Object[]> action) {
         return new RowByRow(rows, context.resources(), row -> {
                     action.accept(row);
@@ -64,7 +65,7 @@ public final class PlanExecutor {
     }
 
     /** The same for rows that are there. */
-    public static Promise<Boolean> forEach(
+    public static Promise<Unit> forEach(
             List<Object[]> rows, ExecContext context, Consumer<Object[]> action) {
         return forEach(() -> Promise.ready(new RowBatch(rows, true)), context, action);
     }

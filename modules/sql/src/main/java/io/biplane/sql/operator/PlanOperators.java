@@ -1,5 +1,6 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
@@ -9,7 +10,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.HeldRows;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementResources;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.plan.PlanStatistics;

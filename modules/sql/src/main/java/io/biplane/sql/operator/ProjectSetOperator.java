@@ -1,6 +1,6 @@
 package io.biplane.sql.operator;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
 import io.biplane.sql.exec.TimeSlice;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.EvalContext;

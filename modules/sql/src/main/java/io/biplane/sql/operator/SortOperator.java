@@ -1,7 +1,7 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.relation.Rel.SortKey;
 import io.biplane.sql.types.Datums;

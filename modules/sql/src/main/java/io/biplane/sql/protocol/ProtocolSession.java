@@ -1,9 +1,9 @@
 package io.biplane.sql.protocol;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlException;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.session.SqlSession;
 import io.biplane.sql.session.StatementResult;
 

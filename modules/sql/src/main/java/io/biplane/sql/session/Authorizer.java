@@ -1,10 +1,10 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.SearchPath;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.privilege.Principal;
 

@@ -1,10 +1,10 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.pgcatalog.CatalogTables;
@@ -78,9 +78,9 @@ final class JobStatementRunner {
     }
 
     private Promise<?> awaitFinished(List<Object[]> jobs) {
-        Promise<?> all = Promise.ready(true);
+        Promise<?> all = Promise.done();
         for (Object[] job : jobs) {
-            all = all.flatMap(previous -> port.awaitFinished((Long) job[0]).map(done -> true));
+            all = all.flatMap(previous -> port.awaitFinished((Long) job[0]).unit());
         }
         return all;
     }

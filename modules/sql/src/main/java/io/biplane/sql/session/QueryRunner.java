@@ -1,5 +1,7 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
@@ -19,7 +21,6 @@ import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
@@ -163,7 +164,7 @@ final class QueryRunner {
                         }
                         return result(compiled, request.statement(), outcome, run.work());
                     })
-                    .recover(error -> retryFrom(start, run, attempt, error));
+                    .recover(SqlError.class, error -> retryFrom(start, run, attempt, error));
             result.onComplete(outcome -> start.release());
             return result;
         });
@@ -292,8 +293,8 @@ final class QueryRunner {
     private Promise<?> fetch(PhysicalPlan plan, CatalogSnapshot catalog) {
         Promise<?> users = plan.tables().contains(CatalogTables.users())
                 ? bounds.cancellation().orCancelled(controlPlane.users())
-                : Promise.ready(true);
-        Promise<Boolean> all = users.flatMap(known -> fetch(
+                : Promise.done();
+        Promise<Unit> all = users.flatMap(known -> fetch(
                         plan, CatalogTables.jobs(), () -> controlPlane.jobs().jobs()))
                 .flatMap(done -> fetch(
                         plan,
@@ -317,15 +318,15 @@ final class QueryRunner {
                         LockRows.of(locks, catalog, server.tenantPrefix(), connection::print));
     }
 
-    private Promise<Boolean> fetch(
+    private Promise<Unit> fetch(
             PhysicalPlan plan, TableDescriptor table, Supplier<Promise<List<Object[]>>> read) {
         if (plan.tables().stream().noneMatch(used -> used.id() == table.id())) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return bounds.cancellation()
                 .orCancelled(read.get())
                 .then(rows -> view.use(table, rows))
-                .map(rows -> true);
+                .unit();
     }
 
     /** Who would work on which parts of a query, and what they would be sent; one line each. */
@@ -376,7 +377,7 @@ final class QueryRunner {
                     }
                     throw commitError(plan, committed).toException();
                 }));
-        return result.recover(error -> {
+        return result.recover(SqlError.class, error -> {
             boolean isOpen = running.outcome() instanceof Promise.Failure;
             Optional<Attempt> next = mayRetry(attempt.number(), error)
                     ? Optional.of(attempt.next(kv))

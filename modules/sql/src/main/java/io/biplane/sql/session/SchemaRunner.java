@@ -1,5 +1,7 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.ast.ObjectStatement;
@@ -23,7 +25,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
@@ -229,7 +230,7 @@ final class SchemaRunner {
         } catch (SqlException failure) {
             changing = Promise.failed(failure.error());
         }
-        Promise<Buffered> running = changing.recover(error -> {
+        Promise<Buffered> running = changing.recover(SqlError.class, error -> {
             kv.rollback();
             return Promise.failed(error);
         });
@@ -249,13 +250,15 @@ final class SchemaRunner {
                                     .map(over -> Optional.of(
                                             StatementResult.done(buffered.tag(), work))));
                 })
-                .recover(error -> retryOrFail(statement, number, error, work).map(Optional::of))
+                .recover(
+                        SqlError.class,
+                        error -> retryOrFail(statement, number, error, work).map(Optional::of))
                 .flatMap(result -> result.map(Promise::ready)
                         .orElseGet(() -> attempt(statement, number, work)));
     }
 
     /** The changes of one table run one after another. */
-    private Promise<Boolean> waitBehind(TableChanges.Blocked blocked) {
+    private Promise<Unit> waitBehind(TableChanges.Blocked blocked) {
         SchemaJobs jobs = controlPlane
                 .schemaJobs()
                 .orElseThrow(() -> new SqlException(
@@ -270,15 +273,17 @@ final class SchemaRunner {
                 });
     }
 
-    private Promise<Boolean> complete(TableChanges.Pending pending) {
-        Promise<Boolean> completed = controlPlane
+    private Promise<Unit> complete(TableChanges.Pending pending) {
+        Promise<Unit> completed = controlPlane
                 .schemaJobs()
                 .map(jobs -> jobs.await(pending.jobId()))
                 .orElseGet(() -> {
                     SchemaChanger changer = changer(pending, Optional.empty());
                     return changer.run()
-                            .recover(error ->
-                                    changer.revert().flatMap(done -> Promise.failed(error)));
+                            .recover(
+                                    SqlError.class,
+                                    error -> changer.revert()
+                                            .flatMap(done -> Promise.failed(error)));
                 });
         completed.onComplete(outcome -> server.catalogCache().invalidate());
         return completed;
@@ -316,23 +321,25 @@ final class SchemaRunner {
      * of such a name would acknowledge writes to it while other servers show the new one. So the
      * old tables are marked, and every server has to read that or lose its lease.
      */
-    Promise<Boolean> endLeasesOn(List<QualifiedName> names) {
+    Promise<Unit> endLeasesOn(List<QualifiedName> names) {
         return bounds.cancellation()
                 .orCancelled(markUnleasable(names, 0)
-                        .flatMap(any -> any ? controlPlane.awaitLeases() : Promise.ready(true)));
+                        .flatMap(any -> any ? controlPlane.awaitLeases() : Promise.done()));
     }
 
     private Promise<Boolean> markUnleasable(List<QualifiedName> names, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
         return commitAfter(server.catalogStore().markUnleasable(kv, names), kv)
-                .recover(error -> mayRetry(number, error)
-                        ? markUnleasable(names, number + 1)
-                        : Promise.failed(error));
+                .recover(
+                        SqlError.class,
+                        error -> mayRetry(number, error)
+                                ? markUnleasable(names, number + 1)
+                                : Promise.failed(error));
     }
 
     /** Commits once {@code change} is buffered, or rolls back if that fails. */
     private <T> Promise<T> commitAfter(Promise<T> change, KvTransaction kv) {
-        return change.recover(error -> {
+        return change.recover(SqlError.class, error -> {
                     kv.rollback();
                     return Promise.failed(error);
                 })
@@ -380,7 +387,7 @@ final class SchemaRunner {
             return Promise.ready(lookup.apply(changed.get()));
         }
         boolean wasCached = server.catalogCache().cached().isPresent();
-        return plans.catalog(work).map(lookup::apply).recover(error -> {
+        return plans.catalog(work).map(lookup::apply).recover(SqlError.class, error -> {
             if (!wasCached || !PlanSource.mayBeStale(error)) {
                 return Promise.failed(error);
             }

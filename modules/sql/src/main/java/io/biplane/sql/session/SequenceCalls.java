@@ -1,5 +1,7 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.TableNames;
@@ -10,11 +12,11 @@ import io.biplane.sql.catalog.SequenceState;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.SequenceRows;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.plan.PlanNode;
@@ -124,8 +126,10 @@ final class SequenceCalls {
         tracks.values().removeIf(track -> SequenceWrites.isBufferedBy(where.kv(), track.sequence));
 
         return execute(execution)
-                .recover(error -> finish().recover(other -> Promise.ready(true))
-                        .flatMap(done -> Promise.failed(error)))
+                .recover(
+                        SqlError.class,
+                        error -> finish().recover(SqlError.class, other -> Promise.done())
+                                .flatMap(done -> Promise.failed(error)))
                 .flatMap(result -> finish().map(done -> result));
     }
 
@@ -142,7 +146,7 @@ final class SequenceCalls {
         } catch (SqlException failure) {
             running = Promise.failed(failure.error());
         }
-        return running.then(result -> start.release()).recover(error -> {
+        return running.then(result -> start.release()).recover(SqlError.class, error -> {
             Optional<Supplier<Promise<?>>> fetch = lacking.filter(any -> !writes.isAbandoned());
             lacking = Optional.empty();
             fetch.ifPresent(any -> start.rollBack());
@@ -164,15 +168,15 @@ final class SequenceCalls {
     }
 
     /** Stores the last {@code setval} of each sequence, and gives unused values back. */
-    private Promise<Boolean> finish() {
+    private Promise<Unit> finish() {
         if (latest.isEmpty() || writes.isAbandoned()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         view.sequences().remember(latest.get());
         latest = Optional.empty();
-        Promise<Boolean> all = Promise.ready(true);
+        Promise<Unit> all = Promise.done();
         for (Track track : tracks.values()) {
-            all = all.flatMap(done -> finish(track).map(state -> true));
+            all = all.flatMap(done -> finish(track).unit());
         }
         return all;
     }
@@ -188,7 +192,7 @@ final class SequenceCalls {
         Optional<SequenceRows.Reserved> reserved =
                 stretch.latest.filter(last -> unused < last.values().size());
         if (unused == 0 || reserved.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         stretch.values.subList(track.used, stretch.values.size()).clear();
         stretch.latest = Optional.empty();

@@ -1,14 +1,15 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.SequenceState;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.ddl.SequenceRows;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementResources;
 import io.biplane.sql.exec.TxnOptions;
 
@@ -77,7 +78,7 @@ final class SequenceWrites {
                 connection.begin(TxnOptions.implicit(false, number)), resources);
         waiting = Optional.of(kv);
         return SequenceRows.change(kv, sequence, change)
-                .recover(error -> {
+                .recover(SqlError.class, error -> {
                     endWait();
                     return Promise.failed(error);
                 })
@@ -90,7 +91,7 @@ final class SequenceWrites {
                         return state;
                     });
                 })
-                .recover(error -> {
+                .recover(SqlError.class, error -> {
                     boolean isTransient = error.isRetryable()
                             || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN;
                     return isTransient && !isAbandoned && number < ATTEMPTS_MAX

@@ -1,11 +1,13 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.ddl.ChangeHost;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.scalar.EvalContext;
@@ -45,8 +47,7 @@ final class SessionChangeHost implements ChangeHost {
     }
 
     @Override
-    public Promise<Boolean> step(
-            Progress progress, Function<KvTransaction, Promise<Boolean>> writes) {
+    public Promise<Unit> step(Progress progress, Function<KvTransaction, Promise<Unit>> writes) {
         return retried(writes, 0).then(stored -> isPublished |= progress.isPublished());
     }
 
@@ -74,19 +75,21 @@ final class SessionChangeHost implements ChangeHost {
 
     private <T> Promise<T> retried(Function<KvTransaction, Promise<T>> body, int attempt) {
         return write(TxnPriority.NORMAL, body)
-                .recover(error -> error.isRetryable() && open.isEmpty() && attempt < RETRIES_MAX
-                        ? retried(body, attempt + 1)
-                        : Promise.failed(error));
+                .recover(
+                        SqlError.class,
+                        error -> error.isRetryable() && open.isEmpty() && attempt < RETRIES_MAX
+                                ? retried(body, attempt + 1)
+                                : Promise.failed(error));
     }
 
     @Override
-    public Promise<Boolean> awaitLeases() {
-        return open.isPresent() ? Promise.ready(true) : controlPlane.awaitLeases();
+    public Promise<Unit> awaitLeases() {
+        return open.isPresent() ? Promise.done() : controlPlane.awaitLeases();
     }
 
     @Override
-    public Promise<Boolean> work(int rows) {
-        return Promise.ready(true);
+    public Promise<Unit> work(int rows) {
+        return Promise.done();
     }
 
     @Override

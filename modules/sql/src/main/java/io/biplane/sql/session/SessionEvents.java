@@ -1,10 +1,11 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.EventSink;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.parse.Unparser;
@@ -109,7 +110,7 @@ final class SessionEvents {
             EventSink sink, List<EventSink.Event> events, StatementResult result) {
         return bounds.awaitChange("the event log's write", sink.write(events))
                 .map(written -> result)
-                .recover(lost -> Promise.ready(result));
+                .recover(SqlError.class, lost -> Promise.ready(result));
     }
 
     private EventSink.Event event(String type, Statement statement) {

@@ -1,9 +1,9 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 

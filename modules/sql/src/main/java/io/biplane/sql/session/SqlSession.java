@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
@@ -16,7 +17,6 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.Cancellation;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.parse.ParsedStatement;
@@ -230,7 +230,9 @@ public final class SqlSession {
                                     List.of(),
                                     work);
                         })
-                        .recover(error -> Promise.failed(error.behind(piece.offset()))));
+                        .recover(
+                                SqlError.class,
+                                error -> Promise.failed(error.behind(piece.offset()))));
     }
 
     /** Fails if there is no statement of that name, or if it cannot run now. */
@@ -397,7 +399,7 @@ public final class SqlSession {
         } catch (SqlException failure) {
             running = Promise.failed(failure.error());
         }
-        return running.recover(error -> {
+        return running.recover(SqlError.class, error -> {
                     transaction.statementFailed();
                     return Promise.ready(StatementResult.failed(error, work));
                 })
@@ -567,7 +569,7 @@ public final class SqlSession {
      */
     private Promise<?> commitBefore(TableChange change, WorkCounters work) {
         if (!runner.needsOwnTransaction(change)) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         if (!variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL)) {
             throw Unsupported.CHANGE_IN_TRANSACTION.at(0, change.tag()).toException();

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
@@ -33,7 +34,6 @@ import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
@@ -397,7 +397,7 @@ final class StatementRunner {
             return commit(kv, hasChangedCatalog, hasReplaced, work);
         }
         return schema.endLeasesOn(names)
-                .recover(error -> {
+                .recover(SqlError.class, error -> {
                     kv.rollback();
                     return Promise.failed(error);
                 })

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
@@ -12,7 +13,6 @@ import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.plan.PhysicalPlan;
@@ -162,12 +162,14 @@ final class TransactionScope {
      * which is gone is seen to its outcome, for which schema changes wait.
      */
     <T> Promise<T> await(KvTransaction kv, Promise<T> commit, Cancellation cancellation) {
-        return cancellation.orUnknown("what was sent of the commit", commit).recover(error -> {
-            if (!commit.isComplete() && state != SessionState.CLOSED) {
-                kv.giveUp();
-            }
-            return Promise.failed(error);
-        });
+        return cancellation
+                .orUnknown("what was sent of the commit", commit)
+                .recover(SqlError.class, error -> {
+                    if (!commit.isComplete() && state != SessionState.CLOSED) {
+                        kv.giveUp();
+                    }
+                    return Promise.failed(error);
+                });
     }
 
     SessionState state() {

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.admin.ZonePort.ZoneId;
 import io.biplane.sql.ast.Expr;
@@ -15,7 +16,6 @@ import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.types.KeyEncoding;

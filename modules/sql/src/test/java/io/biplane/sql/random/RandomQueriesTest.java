@@ -2,6 +2,7 @@ package io.biplane.sql.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
@@ -11,7 +12,6 @@ import io.biplane.sql.codec.PlanCodec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.MemoryMonitor;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementResources;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
@@ -163,7 +163,7 @@ class RandomQueriesTest {
         Promise<PlanExecutor.Outcome> running =
                 PlanExecutor.execute((PhysicalPlan.Read) plan.action(), context);
         if (running.outcome() instanceof Promise.Failure<PlanExecutor.Outcome> failure) {
-            SqlError error = failure.error();
+            SqlError error = SqlError.from(failure.error());
             return List.of(error.toString());
         }
         return sorted(((Promise.Success<PlanExecutor.Outcome>) running.outcome())

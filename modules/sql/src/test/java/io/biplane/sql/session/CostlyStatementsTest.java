@@ -2,7 +2,7 @@ package io.biplane.sql.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
 import io.biplane.sql.exec.TimeSlice;
 import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;

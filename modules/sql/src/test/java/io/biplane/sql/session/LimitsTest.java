@@ -2,8 +2,8 @@ package io.biplane.sql.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.TenantIdentity;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ServerLimits;
 import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;

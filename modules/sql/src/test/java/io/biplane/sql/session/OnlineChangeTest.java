@@ -2,9 +2,9 @@ package io.biplane.sql.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;
 

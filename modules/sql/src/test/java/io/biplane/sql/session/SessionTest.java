@@ -3,6 +3,7 @@ package io.biplane.sql.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query.Name;
@@ -10,7 +11,6 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;
 import io.biplane.sql.types.Null;

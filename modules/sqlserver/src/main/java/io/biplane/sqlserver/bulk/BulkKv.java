@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.bulk;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
@@ -14,7 +16,6 @@ import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;
@@ -92,13 +93,13 @@ public final class BulkKv {
         return exportFrom(span, window, consumer);
     }
 
-    private Promise<Boolean> exportFrom(
+    private Promise<Unit> exportFrom(
             Span span, Window window, Function<Page, Promise<?>> consumer) {
         return exportPage(span, window, PAGE_BYTES)
                 .flatMap(page -> consumer.apply(page).map(consumed -> page.resume()))
                 .flatMap(rest -> rest.isPresent()
                         ? exportFrom(rest.get(), window, consumer)
-                        : Promise.ready(true));
+                        : Promise.done());
     }
 
     /** Opens a rangefeed that delivers the versions of each span above the span's own time. */
@@ -110,7 +111,7 @@ public final class BulkKv {
         Fingerprint fingerprint = new Fingerprint(mode);
         return export(span, window, page -> {
                     page.versions().forEach(fingerprint::add);
-                    return Promise.ready(true);
+                    return Promise.done();
                 })
                 .map(done -> fingerprint.value());
     }
@@ -136,12 +137,12 @@ public final class BulkKv {
         return ingestFrom(versions, 0, page -> write(new KvRequest.Ingest(page, true), epoch));
     }
 
-    private static Promise<Boolean> ingestFrom(
+    private static Promise<Unit> ingestFrom(
             List<KeyVersion> all,
             int from,
             Function<List<KeyVersion>, Promise<Optional<Key>>> writer) {
         if (from == all.size()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         int to = from;
         for (long bytes = 0; to < all.size() && bytes < PAGE_BYTES; to++) {
@@ -162,15 +163,15 @@ public final class BulkKv {
      * Fences all ranges of a virtual cluster. When it completes, none of its own writes, no ingest
      * of history and no revert with a lower epoch can take effect. It may be repeated or come late.
      */
-    public Promise<Boolean> fence(TenantId tenant, long epoch) {
+    public Promise<Unit> fence(TenantId tenant, long epoch) {
         Invariant.check(!tenant.isSystem(), "the system cluster is to be fenced");
         return fenceFrom(TenantKeys.span(tenant), epoch);
     }
 
-    private Promise<Boolean> fenceFrom(Span span, long epoch) {
+    private Promise<Unit> fenceFrom(Span span, long epoch) {
         return write(new KvRequest.Fence(span, epoch), 0)
                 .flatMap(resume -> resume.isEmpty()
-                        ? Promise.ready(true)
+                        ? Promise.done()
                         : fenceFrom(new Span(resume.get(), span.end()), epoch));
     }
 
@@ -195,10 +196,9 @@ public final class BulkKv {
     /**
      * Reverts a whole span to before its first version. Unlike {@link #clear}, a fence stops it.
      */
-    public Promise<Boolean> removeAll(Span span, long epoch) {
+    public Promise<Unit> removeAll(Span span, long epoch) {
         return revertPage(span, Timestamp.ZERO, Timestamp.ZERO, epoch)
-                .flatMap(rest ->
-                        rest.isPresent() ? removeAll(rest.get(), epoch) : Promise.ready(true));
+                .flatMap(rest -> rest.isPresent() ? removeAll(rest.get(), epoch) : Promise.done());
     }
 
     /** Removes a span with its history at once. For data that no reader has seen. */

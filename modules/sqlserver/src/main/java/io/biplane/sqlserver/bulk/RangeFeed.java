@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.bulk;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
@@ -7,7 +8,6 @@ import io.biplane.kv.feed.FeedEvents;
 import io.biplane.kv.feed.Frontier;
 import io.biplane.kv.feed.RangeFeedClient;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;
@@ -95,7 +95,7 @@ public final class RangeFeed {
                 if (outcome instanceof Promise.Success<T> success) {
                     then.accept(success.value());
                 } else if (outcome instanceof Promise.Failure<T> failed) {
-                    fail(failed.error());
+                    fail(SqlError.from(failed.error()));
                 }
             });
         }

@@ -1,12 +1,12 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.kv.server.Capability;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.AlterCapabilities;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;

@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.settings.registry.ActingSettings;
@@ -16,7 +18,6 @@ import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sqlserver.change.SqlServerChange;
@@ -119,14 +120,13 @@ final class ClusterSettingStatements {
                 : SystemTables.override(Transactions.find(tenants, target).id(), setting.name());
     }
 
-    private static Promise<Boolean> write(
-            KvTransaction transaction, Key key, Optional<String> value) {
+    private static Promise<Unit> write(KvTransaction transaction, Key key, Optional<String> value) {
         if (value.isPresent()) {
             transaction.put(key, RowCodec.encode(value.get()));
         } else {
             transaction.delete(key);
         }
-        return Promise.ready(true);
+        return Promise.done();
     }
 
     private static void emit(

@@ -2,10 +2,11 @@ package io.biplane.sqlserver.control;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.kernel.trace.TraceName;
-import io.biplane.sql.exec.Promise;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.status.StatusReply;
@@ -96,7 +97,7 @@ public final class CoordinatorClient implements CoordinatorPort {
         return send(call).map(answer -> {
             Promise.Outcome<Bytes> reply = answer.reply().orElseThrow();
             if (reply instanceof Promise.Failure<Bytes> failure) {
-                throw failure.error().toException();
+                throw SqlError.from(failure.error()).toException();
             }
             return ((Promise.Success<Bytes>) reply).value();
         });
@@ -107,7 +108,7 @@ public final class CoordinatorClient implements CoordinatorPort {
         return send(new AskStatus(request)).map(answer -> {
             StatusReply reply = answer.status().orElseThrow();
             if (reply instanceof StatusReply.Failed failed) {
-                throw failed.error().toException();
+                throw SqlError.from(failed.error()).toException();
             }
             return reply;
         });

@@ -1,8 +1,9 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobTable;
 import io.biplane.sqlserver.record.ScheduleTable;
@@ -23,10 +24,10 @@ public final class DroppedOwners {
     private DroppedOwners() {}
 
     /** Buffers the changes, in the transaction that drops the users. */
-    public static Promise<Boolean> detach(
+    public static Promise<Unit> detach(
             KvTransaction transaction, TenantId tenant, Collection<String> users) {
         if (users.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         JobTable jobs = new JobTable(tenant);
         ScheduleTable schedules = new ScheduleTable(tenant);
@@ -45,7 +46,7 @@ public final class DroppedOwners {
                                 transaction,
                                 schedule,
                                 schedule.ownedBy(schedule.owner() + SUFFIX))))
-                .map(_ -> true);
+                .unit();
     }
 
     /** Who owns the objects that a job creates: its user, or admin if that has been dropped. */

@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.admin.EventSink;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.EventTable;
 
 import org.jspecify.annotations.NullMarked;
@@ -42,7 +42,7 @@ public final class EventLog implements EventSink {
                 .toList();
         return Transactions.run(context.kv(), transaction -> {
             entries.forEach(entry -> table.put(transaction, entry));
-            return Promise.ready(true);
+            return Promise.done();
         });
     }
 

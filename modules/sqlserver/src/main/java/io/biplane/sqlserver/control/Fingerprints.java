@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.FingerprintPort;
@@ -8,7 +9,6 @@ import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.bulk.Fingerprint;
 

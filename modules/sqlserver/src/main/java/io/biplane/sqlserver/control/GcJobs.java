@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.record.DroppedObject;
 
@@ -37,7 +37,7 @@ public final class GcJobs implements DroppedData {
     @Override
     public Promise<?> database(KvTransaction transaction, String name, List<Long> tables) {
         return tables.isEmpty()
-                ? Promise.ready(true)
+                ? Promise.done()
                 : tables(transaction, tables, "DROP DATABASE " + Unparser.name(name));
     }
 
@@ -58,7 +58,7 @@ public final class GcJobs implements DroppedData {
     @Override
     public Promise<?> replaced(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
         return newIds.isEmpty()
-                ? Promise.ready(true)
+                ? Promise.done()
                 : new ZoneStatements(context).move(transaction, tableId, newIds);
     }
 

@@ -1,12 +1,12 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.TimestampText;

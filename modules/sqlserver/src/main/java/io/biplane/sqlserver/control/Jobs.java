@@ -1,10 +1,11 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.record.JobClaim;
 import io.biplane.sqlserver.record.JobProgress;
@@ -169,16 +170,18 @@ public final class Jobs {
     private Promise<JobRecord> poll(long id, Predicate<JobStatus> isWanted, long sinceNanos) {
         return Transactions.run(context.kv(), transaction -> table.get(transaction, id))
                 .map(Optional::of)
-                .recover(error -> isTransient(error)
-                        ? Promise.ready(Optional.empty())
-                        : Promise.failed(error))
+                .recover(
+                        SqlError.class,
+                        error -> isTransient(error)
+                                ? Promise.ready(Optional.empty())
+                                : Promise.failed(error))
                 .flatMap(job -> job.isPresent() && isWanted.test(job.get().status())
                         ? Promise.ready(job.get())
                         : pause(pollDelay(sinceNanos))
                                 .flatMap(woken -> poll(id, isWanted, sinceNanos)));
     }
 
-    Promise<Boolean> pause(Duration delay) {
+    Promise<Unit> pause(Duration delay) {
         onWait.run();
         return context.timers().sleep(delay);
     }

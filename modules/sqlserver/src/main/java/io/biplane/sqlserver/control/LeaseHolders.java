@@ -1,9 +1,10 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +18,7 @@ public final class LeaseHolders {
     private LeaseHolders() {}
 
     /** The leases are read after the change, so a server that renews later reads the change too. */
-    public static Promise<Boolean> await(ControlContext context) {
+    public static Promise<Unit> await(ControlContext context) {
         return Transactions.run(
                         context.kv(), reads -> VersionStatements.liveInstances(context, reads))
                 .flatMap(instances -> {
@@ -27,7 +28,7 @@ public final class LeaseHolders {
                             .ask(new CoordinatorPort.WaitForOneVersion(
                                     context.server().name(), leases));
                 })
-                .map(refusal -> true);
+                .unit();
     }
 
     /**
@@ -35,11 +36,13 @@ public final class LeaseHolders {
      *
      * @param change what was committed, for the message
      */
-    static Promise<Boolean> awaitAfter(String change, ControlContext context) {
+    static Promise<Unit> awaitAfter(String change, ControlContext context) {
         return await(context)
-                .recover(error -> Promise.failed(SqlError.of(
-                        SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                        change + " is stored, and some servers may not know of it: "
-                                + error.message())));
+                .recover(
+                        SqlError.class,
+                        error -> Promise.failed(SqlError.of(
+                                SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                                change + " is stored, and some servers may not know of it: "
+                                        + error.message())));
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
@@ -8,7 +9,6 @@ import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sqlserver.record.RowCodec;

@@ -1,11 +1,11 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Key;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobSpec;
 import io.biplane.sqlserver.record.JobStatus;
@@ -53,7 +53,7 @@ public final class Migrations {
     /** Completes when all have succeeded. A paused job holds it up until the job is resumed. */
     static Promise<?> run(ControlContext context, ClusterVersion from, ClusterVersion to) {
         Jobs jobs = new Jobs(context.as(ControlContext.NODE_USER));
-        Promise<?> all = Promise.ready(true);
+        Promise<?> all = Promise.done();
         for (Migration migration : Migration.between(from, to)) {
             Task task = new Task(to, migration);
             all = all.flatMap(previous -> Transactions.run(

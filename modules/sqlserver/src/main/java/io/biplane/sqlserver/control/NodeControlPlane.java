@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.DroppedData;
@@ -22,7 +24,6 @@ import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sqlserver.record.UserRecord;
@@ -72,20 +73,18 @@ public final class NodeControlPlane
         } catch (SqlException refused) {
             return Promise.ready(new ControlReply.Refused(refused.error()));
         }
-        return reply.recover(NodeControlPlane::refusedUnlessUnknown);
+        return reply.recover(SqlError.class, NodeControlPlane::refusedUnlessUnknown);
     }
 
     @Override
-    public Promise<Boolean> tellOfTables(boolean hasReplaced) {
+    public Promise<Unit> tellOfTables(boolean hasReplaced) {
         return hasReplaced
                 ? LeaseHolders.awaitAfter("the schema change", context)
-                : context.coordinator()
-                        .ask(CoordinatorPort.RefreshOwn.INSTANCE)
-                        .map(refusal -> true);
+                : context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE).unit();
     }
 
     @Override
-    public Promise<Boolean> awaitLeases() {
+    public Promise<Unit> awaitLeases() {
         return LeaseHolders.await(context);
     }
 
@@ -100,7 +99,7 @@ public final class NodeControlPlane
         Fingerprints.check(statement, context.server());
         return (statement instanceof FingerprintStatement.FromVirtualCluster
                         ? require(SystemPrivilege.MANAGEVIRTUALCLUSTER)
-                        : Promise.ready(true))
+                        : Promise.done())
                 .map(allowed -> new Fingerprints(context, recovery()));
     }
 
@@ -154,12 +153,12 @@ public final class NodeControlPlane
     }
 
     @Override
-    public Promise<Boolean> authorize(Restricted statement) {
+    public Promise<Unit> authorize(Restricted statement) {
         return SystemPrivileges.authorize(context, statement);
     }
 
     @Override
-    public Promise<Boolean> require(SystemPrivilege privilege) {
+    public Promise<Unit> require(SystemPrivilege privilege) {
         return SystemPrivileges.require(context, privilege);
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.api.RangeDescriptor;
@@ -8,7 +9,6 @@ import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Null;
 import io.biplane.sqlserver.status.DecommissionRules;
 import io.biplane.sqlserver.status.NodeInfo;
@@ -171,7 +171,7 @@ final class NodeStatements {
     }
 
     private Promise<List<Object[]>> mark(List<NodeInfo> nodes, NodeInfo.Standing standing) {
-        Promise<?> all = Promise.ready(true);
+        Promise<?> all = Promise.done();
         for (NodeInfo node : nodes) {
             all = all.flatMap(previous -> context.coordinator()
                     .status(new StatusRequest.SetStanding(node.id(), standing)));

@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Key;
@@ -11,7 +13,6 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.ddl.SchemaChanger;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobSpec;
@@ -78,13 +79,13 @@ public final class SchemaChangeJobs implements SchemaJobs {
     }
 
     @Override
-    public Promise<Boolean> await(long id) {
+    public Promise<Unit> await(long id) {
         jobs.notifyServers();
-        return jobs.await(id).map(job -> true);
+        return jobs.await(id).unit();
     }
 
     @Override
-    public Promise<Boolean> waitBehind(long id) {
+    public Promise<Unit> waitBehind(long id) {
         return Transactions.run(context.kv(), transaction -> jobs.table().find(transaction, id))
                 .flatMap(job -> jobs.pause(
                         job.filter(found -> found.status().isActive()).isPresent()

@@ -1,11 +1,11 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
 

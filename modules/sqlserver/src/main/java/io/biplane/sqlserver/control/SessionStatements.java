@@ -2,12 +2,12 @@ package io.biplane.sqlserver.control;
 
 import static io.biplane.sql.types.Null.NULL;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.status.ListedSession;
@@ -85,8 +85,10 @@ final class SessionStatements {
                         .map(sessions -> sessions.stream()
                                 .filter(session -> seesAll || isOwn(session))
                                 .flatMap(session -> ofSession.apply(id, session)))
-                        .recover(error -> Promise.ready(
-                                Stream.<Object[]>of(ofError.apply(id, "-- " + error.message()))));
+                        .recover(
+                                SqlError.class,
+                                error -> Promise.ready(Stream.<Object[]>of(
+                                        ofError.apply(id, "-- " + error.message()))));
                 all = all.flatMap(before ->
                         ofNode.map(rows -> Stream.concat(before.stream(), rows).toList()));
             }
@@ -116,7 +118,7 @@ final class SessionStatements {
 
     private Promise<?> checkMayCancel(ListedSession session) {
         if (isOwn(session)) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return SystemPrivileges.require(context, SystemPrivilege.CANCELQUERY)
                 .flatMap(allowed ->

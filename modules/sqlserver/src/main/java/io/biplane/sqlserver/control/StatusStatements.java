@@ -1,11 +1,12 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.Null;
 import io.biplane.sqlserver.record.DataState;
@@ -42,12 +43,12 @@ final class StatusStatements implements StatusPort {
         };
     }
 
-    private Promise<Boolean> checkAdmin(Table table) {
+    private Promise<Unit> checkAdmin(Table table) {
         return SystemPrivileges.requireAdmin(
                 context, "a query of " + table.schema() + "." + table.tableName());
     }
 
-    private Promise<Boolean> checkSystemData() {
+    private Promise<Unit> checkSystemData() {
         return SystemPrivileges.require(context, SystemPrivilege.VIEWSYSTEMDATA);
     }
 

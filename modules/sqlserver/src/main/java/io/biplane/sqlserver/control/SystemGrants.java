@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.SystemGrantStatement;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;

@@ -1,9 +1,10 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.Restricted;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.privilege.SystemPrivilege;
@@ -32,11 +33,11 @@ public final class SystemPrivileges {
     }
 
     /** Fails with 42501, naming the privilege, unless the user {@link #has} it. */
-    public static Promise<Boolean> require(ControlContext context, SystemPrivilege privilege) {
+    public static Promise<Unit> require(ControlContext context, SystemPrivilege privilege) {
         return require(context, List.of(privilege), missing -> missing.refusal(context.user()));
     }
 
-    private static Promise<Boolean> require(
+    private static Promise<Unit> require(
             ControlContext context,
             List<SystemPrivilege> privileges,
             Function<SystemPrivilege, String> refusal) {
@@ -47,14 +48,14 @@ public final class SystemPrivileges {
                     throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, refusal.apply(checked));
                 }
             }
-            return true;
+            return Unit.UNIT;
         });
     }
 
     /** Fails with 42501 unless the user meets what the statement declares. */
-    static Promise<Boolean> authorize(ControlContext context, Restricted statement) {
+    static Promise<Unit> authorize(ControlContext context, Restricted statement) {
         if (statement.isForAnyUser()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return statement.privileges().isEmpty()
                 ? requireAdmin(context, statement.tag())
@@ -65,12 +66,12 @@ public final class SystemPrivileges {
     }
 
     /** @param tag of the statement, for the message */
-    public static Promise<Boolean> requireAdmin(ControlContext context, String tag) {
+    public static Promise<Unit> requireAdmin(ControlContext context, String tag) {
         return users(context).map(users -> {
             if (!isAdmin(users, context.user())) {
                 throw Principal.onlyAdmins(tag);
             }
-            return true;
+            return Unit.UNIT;
         });
     }
 

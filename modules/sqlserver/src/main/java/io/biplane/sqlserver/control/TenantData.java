@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Span;
@@ -13,7 +15,6 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
@@ -114,25 +115,25 @@ public final class TenantData {
     }
 
     /** Gives a new virtual cluster's span a range of its own. It can be repeated. */
-    public static Promise<Boolean> splitOff(ControlContext context, TenantId id) {
+    public static Promise<Unit> splitOff(ControlContext context, TenantId id) {
         Span span = TenantKeys.span(id);
         return context.ranges()
                 .split(span.end(), Timestamp.ZERO)
                 .flatMap(done ->
-                        context.ranges().split(span.start(), Timestamp.ZERO).map(split -> true));
+                        context.ranges().split(span.start(), Timestamp.ZERO).unit());
     }
 
     /**
      * Adds the version to a transaction that has read and rewritten the virtual cluster's own rows.
      * The state is checked after those reads, so a late writer fails here or at its commit.
      */
-    public static Promise<Boolean> initialize(
+    public static Promise<Unit> initialize(
             ControlContext context, KvTransaction transaction, TenantId id) {
         return Transactions.run(context.kv(), reads -> findAdded(reads, id)).map(row -> {
             transaction.put(
                     SystemTables.setting(id, SettingNames.VERSION),
                     RowCodec.encode(context.server().storageVersion().toString()));
-            return true;
+            return Unit.UNIT;
         });
     }
 
@@ -148,7 +149,7 @@ public final class TenantData {
     }
 
     /** Drops a virtual cluster that never became ready, and clears its data. It can be repeated. */
-    public static Promise<Boolean> abandon(ControlContext context, TenantId id) {
+    public static Promise<Unit> abandon(ControlContext context, TenantId id) {
         return Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
@@ -157,7 +158,7 @@ public final class TenantData {
                                         .ifPresent(row -> put(
                                                 transaction,
                                                 row.withDataState(DataState.DROPPING)))))
-                .flatMap(dropped -> context.bulk().clearTenant(id).map(cleared -> true));
+                .flatMap(dropped -> context.bulk().clearTenant(id).unit());
     }
 
     /** The reader of a standby virtual cluster, unless it is dropped. */
@@ -169,7 +170,7 @@ public final class TenantData {
     }
 
     /** Drops the reader of a standby virtual cluster, served or not, and notifies the nodes. */
-    public static Promise<Boolean> dropReader(ControlContext context, TenantId standby) {
+    public static Promise<Unit> dropReader(ControlContext context, TenantId standby) {
         return Transactions.run(
                         context.kv(),
                         transaction -> all(transaction)
@@ -179,14 +180,12 @@ public final class TenantData {
                                                 new Jobs(context),
                                                 row.withServiceMode(ServiceMode.NONE),
                                                 false))))
-                .flatMap(gcJob -> gcJob.isPresent() ? publish(context) : Promise.ready(false));
+                .flatMap(gcJob -> gcJob.isPresent() ? publish(context) : Promise.done());
     }
 
     /** Has the nodes read {@code system.tenants} before their next poll. */
-    public static Promise<Boolean> publish(ControlContext context) {
-        return context.coordinator()
-                .ask(CoordinatorPort.RefreshSystem.INSTANCE)
-                .map(refusal -> true);
+    public static Promise<Unit> publish(ControlContext context) {
+        return context.coordinator().ask(CoordinatorPort.RefreshSystem.INSTANCE).unit();
     }
 
     /** Buffers a change of a row that the transaction has read. */

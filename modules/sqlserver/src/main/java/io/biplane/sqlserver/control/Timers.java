@@ -2,8 +2,9 @@ package io.biplane.sqlserver.control;
 
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.RangeFeed;
 
 import org.jspecify.annotations.NullMarked;
@@ -18,7 +19,7 @@ import java.util.function.LongFunction;
 @NullMarked
 public final class Timers implements RangeFeed.Sleeper {
     private final BiConsumer<Long, Duration> start;
-    private final TreeMap<Long, Promise<Boolean>> sleeping = new TreeMap<>();
+    private final TreeMap<Long, Promise<Unit>> sleeping = new TreeMap<>();
     private long lastId;
 
     /** @param start arranges a call of {@link #onWake} with an id after a delay */
@@ -33,23 +34,23 @@ public final class Timers implements RangeFeed.Sleeper {
 
     /** Completes on the actor after {@code delay}. */
     @Override
-    public Promise<Boolean> sleep(Duration delay) {
-        Promise<Boolean> woken = Promise.pending();
+    public Promise<Unit> sleep(Duration delay) {
+        Promise<Unit> woken = Promise.pending();
         sleeping.put(++lastId, woken);
         start.accept(lastId, delay);
         return woken;
     }
 
     public void onWake(long id) {
-        Promise<Boolean> woken = sleeping.remove(id);
+        Promise<Unit> woken = sleeping.remove(id);
         if (woken != null) {
-            woken.complete(true);
+            woken.complete(Unit.UNIT);
         }
     }
 
     /** Fails every pending {@link #sleep}. */
     public void interrupt(SqlError reason) {
-        List<Promise<Boolean>> interrupted = List.copyOf(sleeping.values());
+        List<Promise<Unit>> interrupted = List.copyOf(sleeping.values());
         sleeping.clear();
         interrupted.forEach(each -> each.fail(reason));
     }

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.TenantSpec;
@@ -8,7 +9,6 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sqlserver.record.SystemTables;
@@ -44,9 +44,11 @@ public final class Transactions {
         KvTransaction transaction = kv.begin(new TxnOptions(false, false, attempt));
         Promise<T> result = body.apply(transaction)
                 .flatMap(value -> transaction.commit().map(end -> end.orThrow(value)));
-        return result.recover(error -> error.isRetryable() && attempt + 1 < ATTEMPTS_MAX
-                ? attempt(kv, body, attempt + 1)
-                : Promise.failed(error));
+        return result.recover(
+                SqlError.class,
+                error -> error.isRetryable() && attempt + 1 < ATTEMPTS_MAX
+                        ? attempt(kv, body, attempt + 1)
+                        : Promise.failed(error));
     }
 
     /** All rows of {@code system.tenants}, those being dropped included, by id. */

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -9,7 +10,6 @@ import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.KeyEncoding;

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
@@ -11,7 +12,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.user.ScramVerifier;
@@ -86,7 +86,7 @@ final class UserStatements {
     }
 
     private static Promise<ControlReply> change(ControlContext context, Change change) {
-        return change(context, rows -> Promise.ready(true), change);
+        return change(context, rows -> Promise.done(), change);
     }
 
     /** @param check runs first, in the same transaction */
@@ -102,10 +102,12 @@ final class UserStatements {
                                     return true;
                                 }))
                 .flatMap(done -> UserDirectory.refresh(context.server(), context.kv())
-                        .recover(error -> Promise.failed(SqlError.of(
-                                SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                                "the change is stored, and this server may not know of it: "
-                                        + error.message()))))
+                        .recover(
+                                SqlError.class,
+                                error -> Promise.failed(SqlError.of(
+                                        SqlState.STATEMENT_COMPLETION_UNKNOWN,
+                                        "the change is stored, and this server may not know of it: "
+                                                + error.message()))))
                 .map(users -> ControlReply.Done.DONE);
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
@@ -11,10 +12,10 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sqlserver.change.FinalizationBegun;
 import io.biplane.sqlserver.change.SqlServerChange;
@@ -60,7 +61,7 @@ public final class VersionStatements {
         // Who has stored the version may have died before he told anybody.
         Promise<ControlReply> raised = current(context)
                 .flatMap(from -> to.equals(from) ? published(context) : checked(context, from, to));
-        return raised.recover(error -> {
+        return raised.recover(SqlError.class, error -> {
             server.services()
                     .emit(new SqlServerChange.FinalizationRefused(server.name(), error.message()));
             return Promise.failed(error);

@@ -1,12 +1,12 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sqlserver.zone.ZoneTree;
 

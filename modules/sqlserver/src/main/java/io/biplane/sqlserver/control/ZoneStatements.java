@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
@@ -12,7 +14,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
@@ -140,13 +141,13 @@ final class ZoneStatements implements ZonePort {
     Promise<?> keepForDropped(KvTransaction transaction, Collection<Long> tables) {
         return stored(transaction)
                 .flatMap(stored -> stored.isEmpty()
-                        ? Promise.ready(true)
+                        ? Promise.done()
                         : catalog(transaction).map(catalog -> {
                             table.write(
                                     transaction,
                                     new TreeMap<>(),
                                     new ZoneTree(catalog, stored).rowsForDropped(tables));
-                            return true;
+                            return Unit.UNIT;
                         }));
     }
 

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.flow;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Span;
 import io.biplane.kernel.host.HostServices;
@@ -10,7 +11,6 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.LeafTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.flow.FlowBatch;
 import io.biplane.sql.flow.FlowPort;
 import io.biplane.sql.flow.FlowSpec;

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 
+import io.biplane.base.async.Promise;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.HostServices;
@@ -16,7 +17,6 @@ import io.biplane.kv.api.BatchAnswer;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.MemoryMonitor;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.StatementResources;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.flow.FlowBatch;
@@ -181,7 +181,7 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
             goOn();
         } else {
             state = State.ENDED;
-            fail(((Promise.Failure<FlowBatch>) outcome).error());
+            fail(SqlError.from(((Promise.Failure<FlowBatch>) outcome).error()));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Span;
@@ -8,7 +10,6 @@ import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.DroppedObject;
@@ -99,7 +100,7 @@ public final class GcJob implements JobType {
                         job.control().kv(),
                         transaction ->
                                 deleteAll(transaction, ProtectedTimestamps.table(dropped.tenant())))
-                : Promise.ready(true);
+                : Promise.done();
     }
 
     private static JobEnd waiting(Timestamp droppedAt, long untilNanos) {
@@ -125,7 +126,7 @@ public final class GcJob implements JobType {
                 dropped.tables()
                         .forEach(table -> zones.delete(transaction, ZoneTree.ofDropped(table)));
             }
-            return Promise.ready(true);
+            return Promise.done();
         });
     }
 
@@ -136,8 +137,8 @@ public final class GcJob implements JobType {
 
     /** Never called: the job cannot be canceled, and no error is permanent. */
     @Override
-    public Promise<Boolean> revert(JobContext job) {
-        return Promise.ready(true);
+    public Promise<Unit> revert(JobContext job) {
+        return Promise.done();
     }
 
     @Override

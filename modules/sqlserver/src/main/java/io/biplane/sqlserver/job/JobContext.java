@@ -1,10 +1,11 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
@@ -34,7 +35,7 @@ public final class JobContext {
     private JobRecord record;
 
     /** The latest write of the row. The next one waits for it, and fails if it does. */
-    private Promise<?> lastWrite = Promise.ready(true);
+    private Promise<?> lastWrite = Promise.done();
 
     JobContext(ControlContext control, KvPort kv, JobRecord claimed) {
         this.control = control;
@@ -66,12 +67,12 @@ public final class JobContext {
     }
 
     /** Charges CPU time, and continues in a later message so that other work can interleave. */
-    public Promise<Boolean> work(long cpuNanos) {
+    public Promise<Unit> work(long cpuNanos) {
         services().charge(cpuNanos);
         return sleep(Duration.ZERO);
     }
 
-    public Promise<Boolean> sleep(Duration delay) {
+    public Promise<Unit> sleep(Duration delay) {
         return control.timers().sleep(delay);
     }
 
@@ -79,8 +80,8 @@ public final class JobContext {
      * Stores progress. It fails if the job was paused, canceled or adopted, and the caller must let
      * any failure end the attempt. Checkpoints are applied in the order of the calls.
      */
-    public Promise<Boolean> checkpoint(JobProgress progress) {
-        return checkpoint(transaction -> Promise.ready(true), done -> progress);
+    public Promise<Unit> checkpoint(JobProgress progress) {
+        return checkpoint(transaction -> Promise.done(), done -> progress);
     }
 
     /**

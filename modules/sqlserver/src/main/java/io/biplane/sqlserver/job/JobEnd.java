@@ -1,7 +1,7 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.JobProgress;
 
 import java.util.function.Function;
@@ -18,7 +18,7 @@ public sealed interface JobEnd {
      */
     record Succeeded(byte[] result, Function<KvTransaction, Promise<?>> writes) implements JobEnd {
         public Succeeded(byte[] result) {
-            this(result, transaction -> Promise.ready(true));
+            this(result, transaction -> Promise.done());
         }
     }
 

@@ -3,11 +3,11 @@ package io.biplane.sqlserver.job;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.change.ServerMeasurement;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.control.ControlContext;

@@ -8,12 +8,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.Jobs;
@@ -116,30 +117,30 @@ public final class JobRunner extends AbstractBehavior<JobRunner.Command> {
                         : type.resume(job).flatMap(this::commit))
                 .onComplete(end -> stop(
                         end instanceof Promise.Failure<?> failure
-                                ? Optional.of(failure.error())
+                                ? Optional.of(SqlError.from(failure.error()))
                                 : Optional.empty())));
     }
 
-    private Promise<Boolean> commit(JobEnd end) {
+    private Promise<Unit> commit(JobEnd end) {
         isCommitting = true;
         if (end instanceof JobEnd.Suspended suspended) {
             return job.write(
-                    transaction -> Promise.ready(true),
+                    transaction -> Promise.done(),
                     (row, done) -> row.suspended(suspended.untilNanos(), suspended.progress(), 0));
         }
         JobEnd.Succeeded succeeded = (JobEnd.Succeeded) end;
         return job.write(
-                        transaction -> succeeded.writes().apply(transaction).map(done -> true),
+                        transaction -> succeeded.writes().apply(transaction).unit(),
                         (row, done) -> row.with(new JobProgress(1, "", succeeded.result()))
                                 .in(JobStatus.SUCCEEDED))
                 .then(done -> new Jobs(job.control()).emitStatus(job.record()));
     }
 
-    private Promise<Boolean> commitReverted() {
+    private Promise<Unit> commitReverted() {
         isCommitting = true;
         boolean isCanceled = job.record().error().equals(Optional.of(JobRecord.CANCELED));
         return job.write(
-                        transaction -> Promise.ready(true),
+                        transaction -> Promise.done(),
                         (row, done) -> row.with(row.progress().withRunningStatus(""))
                                 .in(isCanceled ? JobStatus.CANCELED : JobStatus.FAILED))
                 .then(done -> new Jobs(job.control()).emitStatus(job.record()));

@@ -1,8 +1,10 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.Transactions;
@@ -48,18 +50,20 @@ public final class JobScheduler {
             return;
         }
         ifStillDue(due, this::run)
-                .recover(error -> Jobs.isTransient(error)
-                        ? Promise.failed(error)
-                        : ifStillDue(
-                                due,
-                                (transaction, schedule) -> Promise.ready(schedule.advanced(
-                                        jobs.nowNanos(),
-                                        "failed to start a job: " + error.message()))))
+                .recover(
+                        SqlError.class,
+                        error -> Jobs.isTransient(error)
+                                ? Promise.failed(error)
+                                : ifStillDue(
+                                        due,
+                                        (transaction, schedule) -> Promise.ready(schedule.advanced(
+                                                jobs.nowNanos(),
+                                                "failed to start a job: " + error.message()))))
                 .onComplete(outcome -> starting.remove(due.id()));
     }
 
     /** Replaces the schedule's row, unless another server or a statement has changed its time. */
-    private Promise<Boolean> ifStillDue(
+    private Promise<Unit> ifStillDue(
             JobQueue.ScheduleEntry due,
             BiFunction<KvTransaction, ScheduleRecord, Promise<ScheduleRecord>> change) {
         return Transactions.run(
@@ -77,7 +81,8 @@ public final class JobScheduler {
                     if (hasNewJob) {
                         jobs.notifyServers();
                     }
-                });
+                })
+                .unit();
     }
 
     private Promise<ScheduleRecord> run(KvTransaction transaction, ScheduleRecord schedule) {

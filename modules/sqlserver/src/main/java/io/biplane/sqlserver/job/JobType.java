@@ -1,7 +1,8 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.util.Collections;
@@ -26,7 +27,7 @@ public interface JobType {
      * Cleans up after a cancellation or a permanent error, even if the job was never resumed. It is
      * repeated until it succeeds.
      */
-    Promise<Boolean> revert(JobContext job);
+    Promise<Unit> revert(JobContext job);
 
     /**
      * Whether to resume the job again after this error. Errors of an unavailable cluster are always

@@ -1,9 +1,10 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.Migrations;
 import io.biplane.sqlserver.control.VersionStatements;
 import io.biplane.sqlserver.record.JobProgress;
@@ -31,30 +32,30 @@ public final class MigrationJob implements JobType {
         TenantId tenant = job.control().server().tenant();
         return job.checkpoint(
                         transaction ->
-                                task.migration().apply(transaction, tenant).map(done -> true),
+                                task.migration().apply(transaction, tenant).unit(),
                         done -> WRITTEN)
                 .flatMap(written -> awaitNodes(job, task.to()))
                 .map(done -> new JobEnd.Succeeded(new byte[0]));
     }
 
-    private static Promise<Boolean> awaitNodes(JobContext job, ClusterVersion to) {
+    private static Promise<Unit> awaitNodes(JobContext job, ClusterVersion to) {
         return VersionStatements.obstacle(job.control(), to)
                 .flatMap(obstacle -> obstacle.map(why -> show(job, "waiting: " + why)
                                 .flatMap(shown -> job.sleep(ASK_INTERVAL))
                                 .flatMap(woken -> awaitNodes(job, to)))
-                        .orElseGet(() -> Promise.ready(true)));
+                        .orElseGet(() -> Promise.done()));
     }
 
-    private static Promise<Boolean> show(JobContext job, String status) {
+    private static Promise<Unit> show(JobContext job, String status) {
         return job.record().progress().runningStatus().equals(status)
-                ? Promise.ready(true)
+                ? Promise.done()
                 : job.checkpoint(WRITTEN.withRunningStatus(status));
     }
 
     /** Never called: the job cannot be canceled, and no error is permanent. */
     @Override
-    public Promise<Boolean> revert(JobContext job) {
-        return Promise.ready(true);
+    public Promise<Unit> revert(JobContext job) {
+        return Promise.done();
     }
 
     @Override

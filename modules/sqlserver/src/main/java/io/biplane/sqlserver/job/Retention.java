@@ -1,9 +1,10 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.control.Transactions;
@@ -67,14 +68,13 @@ public final class Retention {
         }
     }
 
-    private Promise<Boolean> deleteJobs(long beforeNanos) {
+    private Promise<Unit> deleteJobs(long beforeNanos) {
         return run(transaction -> jobs.all(transaction).map(all -> {
                     List<JobRecord> expired = expired(all, beforeNanos);
                     expired.forEach(job -> jobs.table().delete(transaction, job));
                     return expired.size();
                 }))
-                .flatMap(count ->
-                        count == BATCH_ROWS ? deleteJobs(beforeNanos) : Promise.ready(true));
+                .flatMap(count -> count == BATCH_ROWS ? deleteJobs(beforeNanos) : Promise.done());
     }
 
     private List<JobRecord> expired(List<JobRecord> all, long beforeNanos) {
@@ -91,9 +91,9 @@ public final class Retention {
                 .toList();
     }
 
-    private Promise<Boolean> deleteEvents(long beforeNanos, long countMax) {
+    private Promise<Unit> deleteEvents(long beforeNanos, long countMax) {
         if (countMax <= 0 || beforeNanos <= 0) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         EventTable table = new EventTable(context.server().tenant());
         int limit = (int) Math.min(countMax, BATCH_ROWS);
@@ -103,9 +103,8 @@ public final class Retention {
                             page.rows().forEach(row -> transaction.delete(row.key()));
                             return page.rows().size();
                         }))
-                .flatMap(count -> count == 0
-                        ? Promise.ready(true)
-                        : deleteEvents(beforeNanos, countMax - count));
+                .flatMap(count ->
+                        count == 0 ? Promise.done() : deleteEvents(beforeNanos, countMax - count));
     }
 
     private Promise<Integer> run(Function<KvTransaction, Promise<Integer>> body) {

@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.admin.DroppedData;
@@ -7,7 +9,6 @@ import io.biplane.sql.ddl.ChangeHost;
 import io.biplane.sql.ddl.SchemaChanger;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.scalar.EvalContext;
@@ -47,17 +48,19 @@ public final class SchemaChangeJob implements JobType {
                         : changer.run())
                 .<JobEnd>map(done -> new JobEnd.Succeeded(new byte[0]))
                 // A job's row has no room for a detail, which names the offending key.
-                .recover(error -> Promise.failed(
-                        error.detail().isEmpty()
-                                ? error
-                                : SqlError.of(
-                                                error.state(),
-                                                error.message() + ": " + error.detail())
-                                        .hint(error.hint())));
+                .recover(
+                        SqlError.class,
+                        error -> Promise.failed(
+                                error.detail().isEmpty()
+                                        ? error
+                                        : SqlError.of(
+                                                        error.state(),
+                                                        error.message() + ": " + error.detail())
+                                                .hint(error.hint())));
     }
 
     @Override
-    public Promise<Boolean> revert(JobContext job) {
+    public Promise<Unit> revert(JobContext job) {
         return changer(job).revert();
     }
 
@@ -77,8 +80,8 @@ public final class SchemaChangeJob implements JobType {
         }
 
         @Override
-        public Promise<Boolean> step(
-                Progress progress, Function<KvTransaction, Promise<Boolean>> writes) {
+        public Promise<Unit> step(
+                Progress progress, Function<KvTransaction, Promise<Unit>> writes) {
             JobProgress next =
                     new JobProgress(progress.fraction(), progress.status(), progress.cursor());
             return job.write(
@@ -118,9 +121,11 @@ public final class SchemaChangeJob implements JobType {
                                     .begin(new TxnOptions(
                                             true, true, attempt, Optional.of(uncertainTo))),
                             body)
-                    .recover(error -> error.isRetryable() && attempt < READS_MAX
-                            ? read(body, uncertainTo, attempt + 1)
-                            : Promise.failed(error));
+                    .recover(
+                            SqlError.class,
+                            error -> error.isRetryable() && attempt < READS_MAX
+                                    ? read(body, uncertainTo, attempt + 1)
+                                    : Promise.failed(error));
         }
 
         private <T> Promise<T> inBackground(
@@ -132,12 +137,12 @@ public final class SchemaChangeJob implements JobType {
         }
 
         @Override
-        public Promise<Boolean> awaitLeases() {
+        public Promise<Unit> awaitLeases() {
             return LeaseHolders.await(job.control());
         }
 
         @Override
-        public Promise<Boolean> work(int rows) {
+        public Promise<Unit> work(int rows) {
             return job.work(rows * rowNanos);
         }
 

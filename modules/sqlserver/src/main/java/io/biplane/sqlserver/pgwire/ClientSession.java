@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;

@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.pgwire.message.ClientStream;
 import io.biplane.sqlserver.pgwire.message.ServerStream;
 
@@ -85,7 +85,7 @@ public final class Conversation {
             try {
                 step = phase.next();
             } catch (SqlException failure) {
-                step = Optional.of(Promise.failed(failure.error()));
+                step = Optional.of(Promise.failed(SqlError.from(failure.error())));
             }
             if (step.isEmpty()) {
                 sessionEnd.ifPresent(this::end);
@@ -104,7 +104,7 @@ public final class Conversation {
         if (outcome instanceof Promise.Success<Phase> next) {
             phase = next.value();
         } else {
-            end(sessionEnd.orElse(((Promise.Failure<Phase>) outcome).error()));
+            end(sessionEnd.orElse(SqlError.from(((Promise.Failure<Phase>) outcome).error())));
         }
     }
 

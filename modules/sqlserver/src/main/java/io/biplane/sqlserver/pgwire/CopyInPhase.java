@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.protocol.SessionCall;
 import io.biplane.sql.session.SqlSession;
 import io.biplane.sqlserver.pgwire.message.ClientStream;

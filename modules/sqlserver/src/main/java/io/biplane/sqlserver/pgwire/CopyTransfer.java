@@ -1,7 +1,7 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.CopyFormat;
 import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.parse.SqlScript;

@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.style.Utf8;
 import io.biplane.sql.user.ScramExchange;
 import io.biplane.sql.user.ScramVerifier;

@@ -1,6 +1,6 @@
 package io.biplane.sqlserver.pgwire;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
 import io.biplane.sql.session.Row;
 import io.biplane.sqlserver.pgwire.message.ServerStream;
 

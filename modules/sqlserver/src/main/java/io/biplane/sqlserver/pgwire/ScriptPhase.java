@@ -1,8 +1,8 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.parse.SqlScript;
 import io.biplane.sql.protocol.SessionCall;

@@ -2,10 +2,10 @@ package io.biplane.sqlserver.port;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;
 import io.biplane.sql.session.SqlSession;

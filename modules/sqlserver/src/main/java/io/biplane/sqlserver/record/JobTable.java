@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.record;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -8,7 +9,6 @@ import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.types.SqlType;

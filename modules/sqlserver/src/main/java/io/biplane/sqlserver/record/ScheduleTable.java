@@ -1,12 +1,12 @@
 package io.biplane.sqlserver.record;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sql.types.KeyEncoding;
 

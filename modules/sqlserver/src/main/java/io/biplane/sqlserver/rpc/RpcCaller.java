@@ -7,12 +7,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.base.async.Promise;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.control.CoordinatorClient;
 import io.biplane.sqlserver.control.CoordinatorPort;

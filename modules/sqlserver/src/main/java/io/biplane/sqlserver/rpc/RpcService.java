@@ -1,6 +1,6 @@
 package io.biplane.sqlserver.rpc;
 
-import io.biplane.sql.exec.Promise;
+import io.biplane.base.async.Promise;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.control.ControlContext;
 

@@ -2,13 +2,14 @@ package io.biplane.sqlserver.rpc;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.async.Promise;
 import io.biplane.kernel.host.StreamMessage;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
 import io.biplane.sql.error.ErrorCodec;
-import io.biplane.sql.exec.Promise;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.types.Bytes;
 
 import java.util.List;
@@ -59,7 +60,7 @@ public final class RpcWire {
     private static void write(Reply reply, WireWriter out) {
         out.varint(reply.id());
         if (reply.outcome() instanceof Promise.Failure<Bytes> failure) {
-            ErrorCodec.write(out.bool(false), failure.error());
+            ErrorCodec.write(out.bool(false), SqlError.from(failure.error()));
         } else {
             out.bool(true)
                     .varBytes(((Promise.Success<Bytes>) reply.outcome()).value().array());

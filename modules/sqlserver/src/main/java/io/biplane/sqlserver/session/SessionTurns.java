@@ -2,8 +2,9 @@ package io.biplane.sqlserver.session;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.kernel.host.HostServices;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TimeSlice;
 import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.cost.SqlCostModel;
@@ -47,7 +48,7 @@ final class SessionTurns implements TimeSlice.Yielding {
     }
 
     @Override
-    public Promise<Boolean> sleep(long nanos) {
+    public Promise<Unit> sleep(long nanos) {
         return timers.sleep(Duration.ofNanos(nanos));
     }
 

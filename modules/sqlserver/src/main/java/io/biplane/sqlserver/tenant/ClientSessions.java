@@ -3,11 +3,12 @@ package io.biplane.sqlserver.tenant;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.StatusStatement;
-import io.biplane.sql.exec.Promise;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.connect.ConnectProtocol;
@@ -146,7 +147,10 @@ final class ClientSessions {
         if (request instanceof ConnectProtocol.Connect connect) {
             whilePending(request, verifier(connect.user())).onComplete(read -> {
                 if (read instanceof Promise.Failure<Optional<String>> failure) {
-                    refuse(connect, failure.error().code(), failure.error().message());
+                    refuse(
+                            connect,
+                            SqlError.from(failure.error()).code(),
+                            failure.error().message());
                 } else {
                     admit(connect, ((Promise.Success<Optional<String>>) read).value());
                 }
@@ -168,7 +172,10 @@ final class ClientSessions {
             ConnectProtocol.ToServer request, Consumer<Map<String, UserRecord>> next) {
         whilePending(request, UserDirectory.refresh(state, kv)).onComplete(read -> {
             if (read instanceof Promise.Failure<TreeMap<String, UserRecord>> failure) {
-                refuse(request, failure.error().code(), failure.error().message());
+                refuse(
+                        request,
+                        SqlError.from(failure.error()).code(),
+                        failure.error().message());
             } else {
                 next.accept(((Promise.Success<TreeMap<String, UserRecord>>) read).value());
             }

@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.SchemaChangeJobs;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.control.UserDirectory;
 import io.biplane.sqlserver.transaction.KvPort;
 

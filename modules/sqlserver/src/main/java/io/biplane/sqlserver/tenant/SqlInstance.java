@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
@@ -11,7 +12,6 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sqlserver.control.ControlContext;
 import io.biplane.sqlserver.control.CoordinatorPort;
@@ -59,7 +59,7 @@ final class SqlInstance {
      * on leaves the row of the one before it as it is.
      */
     Promise<?> heartbeat() {
-        return isSignedOn ? putRow(kv) : Promise.ready(true);
+        return isSignedOn ? putRow(kv) : Promise.done();
     }
 
     /** Writes the first row, and tells the other servers of it. */
@@ -101,7 +101,7 @@ final class SqlInstance {
     /** Takes the row back. The answer, good or bad, ends the server. */
     Promise<?> signOff() {
         if (lastRow.isEmpty()) {
-            return Promise.ready(true);
+            return Promise.done();
         }
         return deleteRow(lastRow.get())
                 .then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
@@ -186,8 +186,8 @@ final class SqlInstance {
         context.coordinator()
                 .ask(CoordinatorPort.ReadSettings.INSTANCE)
                 .flatMap(late -> late.isEmpty() && mayUpgrade()
-                        ? VersionStatements.raise(context, target).map(done -> true)
-                        : Promise.ready(false))
+                        ? VersionStatements.raise(context, target).unit()
+                        : Promise.done())
                 .onComplete(outcome -> isUpgrading = false);
     }
 }

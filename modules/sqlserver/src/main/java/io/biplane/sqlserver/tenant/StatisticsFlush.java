@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Promise;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.statistics.StatementStatistics;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.record.StatementRecord;

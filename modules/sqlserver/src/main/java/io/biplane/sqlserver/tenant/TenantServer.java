@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Key;
 import io.biplane.kernel.actor.ReceiveByClass;
@@ -22,7 +23,6 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ddl.CatalogCache;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.flow.FlowPlans;
 import io.biplane.sql.session.TenantSql;
 import io.biplane.sql.types.KeyEncoding;

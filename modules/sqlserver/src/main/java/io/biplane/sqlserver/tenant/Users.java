@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;

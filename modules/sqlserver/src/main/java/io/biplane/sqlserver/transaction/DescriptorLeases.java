@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
-import io.biplane.sql.exec.Promise;
 
 import java.util.Optional;
 import java.util.SortedMap;

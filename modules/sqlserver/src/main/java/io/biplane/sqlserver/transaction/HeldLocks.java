@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -12,7 +13,6 @@ import io.biplane.kv.api.TxnMeta;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.TxnPriority;
 

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.transaction;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
@@ -27,7 +28,6 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.LeafTransaction;
 import io.biplane.sql.exec.LockInfo;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.TxnOptions;
 
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchReply;
@@ -9,7 +10,6 @@ import io.biplane.kv.api.LockState;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.exec.LockInfo;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 
 import org.jspecify.annotations.NullMarked;

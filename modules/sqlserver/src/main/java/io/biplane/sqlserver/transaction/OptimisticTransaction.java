@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
@@ -19,7 +21,6 @@ import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
@@ -227,7 +228,7 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     @Override
-    public Promise<Boolean> holdReads(List<Span> spans) {
+    public Promise<Unit> holdReads(List<Span> spans) {
         checkOpen();
         List<KvRequest.Refresh> held = spans.stream()
                 .map(span -> new KvRequest.Refresh(span, snapshot.readAt()))
@@ -236,7 +237,7 @@ final class OptimisticTransaction implements KvTransaction {
         return unlessAbandoned(
                         locks.send(port.batch(List.copyOf(held), Timestamp.ZERO, Timestamp.ZERO)))
                 .map(this::responses)
-                .map(unchanged -> true);
+                .unit();
     }
 
     /**
@@ -464,8 +465,11 @@ final class OptimisticTransaction implements KvTransaction {
             Timestamp now = port.setup().clock().now();
             return refresh(now, new BatchReply.Uncertain(now))
                     .map(moved -> true)
-                    .recover(error ->
-                            error.isRetryable() ? Promise.ready(false) : Promise.failed(error));
+                    .recover(
+                            SqlError.class,
+                            error -> error.isRetryable()
+                                    ? Promise.ready(false)
+                                    : Promise.failed(error));
         }
 
         @Override
@@ -598,7 +602,8 @@ final class OptimisticTransaction implements KvTransaction {
         port.onCommit(result);
         result.onComplete(outcome -> {
             if (!(outcome instanceof Promise.Failure<CommitResult> failure)
-                    || failure.error().state() != SqlState.STATEMENT_COMPLETION_UNKNOWN) {
+                    || SqlError.from(failure.error()).state()
+                            != SqlState.STATEMENT_COMPLETION_UNKNOWN) {
                 known.run();
             }
         });

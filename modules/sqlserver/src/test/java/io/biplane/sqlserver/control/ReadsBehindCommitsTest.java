@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterId;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
@@ -23,7 +24,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.types.Bytes;
@@ -97,7 +97,7 @@ class ReadsBehindCommitsTest {
 
     private static String code(Promise<?> answer) {
         return answer.outcome() instanceof Promise.Failure<?> failure
-                ? failure.error().code()
+                ? SqlError.from(failure.error()).code()
                 : "none";
     }
 

@@ -2,6 +2,7 @@ package io.biplane.testbed.wire;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
@@ -21,7 +22,6 @@ import io.biplane.raft.log.Snapshot;
 import io.biplane.raft.membership.Configuration;
 import io.biplane.raft.message.RaftMessage;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.exec.Promise;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.relation.ColumnOrigin;
 import io.biplane.sql.session.Row;

@@ -1,17 +1,19 @@
-package io.biplane.sql.exec;
+package io.biplane.base.async;
 
 import io.biplane.base.invariant.Invariant;
-import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlException;
+import io.biplane.base.invariant.InvariantViolation;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * A value, or an {@link SqlError}, that arrives later.
+ * A value, or a {@link Problem}, that arrives later.
  *
  * <p>Callbacks run first-in-first-out, on the thread that completes the promise, which must be the
  * thread that created it: a session's promises belong to the session's actor. A callback never runs
@@ -21,26 +23,27 @@ import java.util.function.Function;
  * <p>Why not {@code CompletableFuture}: it runs dependents last-in-first-out, recurses over ready
  * chains, and its asynchronous variants leave for the common pool.
  *
- * <p>{@link SqlException} thrown by a callback fails the derived promise. Any other exception is a
- * bug and flies out of {@link #complete}.
+ * <p>{@link ProblemException} thrown by a callback fails the derived promise. Any other exception
+ * is a bug and flies out of {@link #complete}.
  *
  * @param <T> type of the value
  */
+@CheckReturnValue
 public final class Promise<T> {
     /** What a promise ends with. */
     public sealed interface Outcome<T> {}
 
     public record Success<T>(T value) implements Outcome<T> {}
 
-    public record Failure<T>(SqlError error) implements Outcome<T> {}
+    public record Failure<T>(Problem error) implements Outcome<T> {}
 
     private static final ThreadLocal<Trampoline> TRAMPOLINE =
             ThreadLocal.withInitial(Trampoline::new);
 
     /** Absent until completion. */
-    private Outcome<T> outcome;
+    private @Nullable Outcome<T> outcome;
     /** Absent while nobody waits and after completion. */
-    private List<Consumer<? super Outcome<T>>> callbacks;
+    private @Nullable List<Consumer<? super Outcome<T>>> callbacks;
 
     private Promise() {}
 
@@ -55,10 +58,24 @@ public final class Promise<T> {
         return promise;
     }
 
-    public static <T> Promise<T> failed(SqlError error) {
+    public static <T> Promise<T> failed(Problem error) {
         Promise<T> promise = new Promise<>();
         promise.outcome = new Failure<>(error);
         return promise;
+    }
+
+    /** Work that has already ended. */
+    public static Promise<Unit> done() {
+        return ready(Unit.UNIT);
+    }
+
+    /** The promise of {@code work}, which has failed if {@code work} throws its problem. */
+    public static <T> Promise<T> of(Supplier<Promise<T>> work) {
+        try {
+            return work.get();
+        } catch (ProblemException failure) {
+            return failed(failure.error());
+        }
     }
 
     /** Fulfils this promise and runs what waits for it. At most one completion is allowed. */
@@ -67,7 +84,7 @@ public final class Promise<T> {
     }
 
     /** Fails this promise and runs what waits for it. At most one completion is allowed. */
-    public void fail(SqlError error) {
+    public void fail(Problem error) {
         settle(new Failure<>(error));
     }
 
@@ -77,7 +94,9 @@ public final class Promise<T> {
 
     /** The outcome of a complete promise; asking earlier is a bug. */
     public Outcome<T> outcome() {
-        Invariant.check(outcome != null, "the promise is still pending");
+        if (outcome == null) {
+            throw new InvariantViolation("the promise is still pending");
+        }
         return outcome;
     }
 
@@ -99,7 +118,7 @@ public final class Promise<T> {
         if (outcome instanceof Success<T> success) {
             try {
                 return ready(function.apply(success.value()));
-            } catch (SqlException failure) {
+            } catch (ProblemException failure) {
                 return failed(failure.error());
             }
         }
@@ -129,20 +148,56 @@ public final class Promise<T> {
         });
     }
 
-    /** Replaces a failure by the promise {@code function} makes of it. */
-    public Promise<T> recover(Function<SqlError, Promise<T>> function) {
+    /** The promise that {@code next} makes once this one has succeeded. */
+    public <R> Promise<R> andThen(Supplier<Promise<R>> next) {
+        return flatMap(_ -> next.get());
+    }
+
+    /** This promise without its value. */
+    public Promise<Unit> unit() {
+        return map(_ -> Unit.UNIT);
+    }
+
+    /** Replaces a failure of one kind by the promise {@code function} makes of it. */
+    public <E extends Problem> Promise<T> recover(
+            Class<E> kind, Function<? super E, Promise<T>> function) {
         if (outcome instanceof Success<T>) {
             return this;
         }
         Promise<T> derived = new Promise<>();
         onComplete(result -> {
-            if (result instanceof Failure<T> failure) {
-                derived.follow(new Success<>(failure.error()), function);
+            if (result instanceof Failure<T>(Problem error) && kind.isInstance(error)) {
+                derived.follow(new Success<>(kind.cast(error)), function);
             } else {
                 derived.settle(result);
             }
         });
         return derived;
+    }
+
+    /** Lets the work go on with nobody to read its outcome. A failure then stops the run. */
+    public void detach() {
+        onComplete(result -> {
+            if (result instanceof Failure<T>(Problem error)) {
+                throw new InvariantViolation("nobody reads this failure: " + error);
+            }
+        });
+    }
+
+    /**
+     * Lets the work go on, and drops its outcome on purpose.
+     *
+     * @param reason why a failure does no harm, for the reader of the call
+     */
+    public void ignoreFailure(String reason) {
+        Invariant.check(!reason.isBlank(), "a failure is ignored for a reason");
+    }
+
+    /** Completes this promise, unless another party was first. */
+    public void settleIfPending(Outcome<T> result) {
+        if (outcome == null) {
+            settle(result);
+        }
     }
 
     private <S> void settleMapped(Outcome<S> result, Function<? super S, ? extends T> function) {
@@ -153,7 +208,7 @@ public final class Promise<T> {
         Outcome<T> mapped;
         try {
             mapped = new Success<>(function.apply(((Success<S>) result).value()));
-        } catch (SqlException failure) {
+        } catch (ProblemException failure) {
             mapped = new Failure<>(failure.error());
         }
         settle(mapped);
@@ -167,7 +222,7 @@ public final class Promise<T> {
         Promise<T> inner;
         try {
             inner = function.apply(((Success<S>) result).value());
-        } catch (SqlException failure) {
+        } catch (ProblemException failure) {
             fail(failure.error());
             return;
         }
@@ -227,7 +282,7 @@ public final class Promise<T> {
         private static <T, R> Promise<R> called(Function<? super T, Promise<R>> function, T value) {
             try {
                 return function.apply(value);
-            } catch (SqlException failure) {
+            } catch (ProblemException failure) {
                 return failed(failure.error());
             }
         }

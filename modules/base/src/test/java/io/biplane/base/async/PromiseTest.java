@@ -1,12 +1,9 @@
-package io.biplane.sql.exec;
+package io.biplane.base.async;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlException;
-import io.biplane.sql.error.SqlState;
 
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 class PromiseTest {
-    private static final SqlError ERROR = SqlError.of(SqlState.DIVISION_BY_ZERO, "x");
+    private static final TestProblem ERROR = new TestProblem("x");
 
     private final List<String> log = new ArrayList<>();
 
@@ -59,10 +56,10 @@ class PromiseTest {
     }
 
     @Test
-    void when_aCallbackThrowsAnSqlError_then_theDerivedPromiseFailsAndTheRestIsSkipped() {
+    void when_aCallbackThrowsAProblem_then_theDerivedPromiseFailsAndTheRestIsSkipped() {
         Promise<Integer> promise = Promise.pending();
         Promise<Integer> derived = promise.<Integer>map(value -> {
-                    throw new SqlException(ERROR);
+                    throw ERROR.thrown();
                 })
                 .then(value -> log.add("skipped"))
                 .flatMap(Promise::ready);
@@ -73,9 +70,12 @@ class PromiseTest {
 
     @Test
     void when_aFailureIsRecovered_then_theReplacementCounts() {
-        Promise<Integer> recovered = Promise.<Integer>failed(ERROR).recover(e -> Promise.ready(7));
+        Promise<Integer> recovered =
+                Promise.<Integer>failed(ERROR).recover(TestProblem.class, e -> Promise.ready(7));
         assertThat(recovered.outcome()).isEqualTo(new Promise.Success<>(7));
-        assertThat(Promise.ready(1).recover(e -> Promise.ready(7)).outcome())
+        assertThat(Promise.ready(1)
+                        .recover(TestProblem.class, e -> Promise.ready(7))
+                        .outcome())
                 .isEqualTo(new Promise.Success<>(1));
     }
 
