@@ -19,7 +19,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.session.StatementResult;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;

@@ -27,7 +27,7 @@ import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.settings.registry.SettingAssignment;
 import io.biplane.settings.registry.SettingNames;
-import io.biplane.sqlserver.control.TenantPolicy;
+import io.biplane.sqlserver.context.TenantPolicy;
 import io.biplane.testbed.client.LoadConfig;
 import io.biplane.testbed.client.Schedule;
 import io.biplane.testbed.client.Selection;

@@ -16,7 +16,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.lesson.LessonFile;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.sqlserver.control.EventLog;
+import io.biplane.sqlserver.system.EventLog;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.integration.fixture.TestCluster;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.sql.session.StatementResult;
-import io.biplane.sqlserver.control.TenantPolicy;
+import io.biplane.sqlserver.context.TenantPolicy;
 import io.biplane.testbed.cluster.ClusterConfig;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 

@@ -6,7 +6,7 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.integration.fixture.TestClient;
 import io.biplane.integration.fixture.TestCluster;
 import io.biplane.integration.fixture.UserSessions;
-import io.biplane.sqlserver.control.TenantPolicy;
+import io.biplane.sqlserver.context.TenantPolicy;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

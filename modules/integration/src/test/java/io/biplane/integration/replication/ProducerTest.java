@@ -24,7 +24,7 @@ import io.biplane.recovery.source.SourceUri;
 import io.biplane.recovery.source.StreamPlan;
 import io.biplane.recovery.source.StreamStatus;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.transaction.KvPort;
 

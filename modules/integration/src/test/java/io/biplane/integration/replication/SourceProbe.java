@@ -16,12 +16,12 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.CoordinatorPort;
-import io.biplane.sqlserver.control.ServerView;
-import io.biplane.sqlserver.control.Timers;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.rpc.RpcCaller;
+import io.biplane.sqlserver.timer.Timers;
 
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

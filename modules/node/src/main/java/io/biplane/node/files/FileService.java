@@ -14,8 +14,8 @@ import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.address.AddressBook;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
 

@@ -22,7 +22,7 @@ import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOutcome;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.sqlserver.status.StatusRequest;
 import io.biplane.sqlserver.tenant.TenantServerProtocol;

@@ -19,8 +19,8 @@ import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.version.VersionRules;
 import io.biplane.sqlserver.change.SqlStage;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.tenant.TenantServerProtocol;
 import io.biplane.sqlserver.tenant.VirtualClusters;
 

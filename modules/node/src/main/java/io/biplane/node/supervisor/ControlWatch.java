@@ -14,9 +14,9 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
-import io.biplane.sqlserver.control.ControlRows;
-import io.biplane.sqlserver.control.ControlState;
-import io.biplane.sqlserver.control.PollPace;
+import io.biplane.sqlserver.system.ControlRows;
+import io.biplane.sqlserver.system.ControlState;
+import io.biplane.sqlserver.timer.PollPace;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;

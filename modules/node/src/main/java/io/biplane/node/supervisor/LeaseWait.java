@@ -4,7 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.node.change.NodeChange;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.CoordinatorPort;
 
 import java.util.List;
 import java.util.Optional;

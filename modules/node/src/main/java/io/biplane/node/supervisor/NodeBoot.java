@@ -12,8 +12,8 @@ import io.biplane.kvserver.replica.ReplicaObserver;
 import io.biplane.kvserver.replica.ReplicaSettings;
 import io.biplane.node.files.FileService;
 import io.biplane.node.join.ClusterSeat;
-import io.biplane.sqlserver.control.RemoteAccess;
-import io.biplane.sqlserver.control.TenantPolicy;
+import io.biplane.sqlserver.context.RemoteAccess;
+import io.biplane.sqlserver.context.TenantPolicy;
 
 import java.util.Collections;
 import java.util.List;

@@ -7,8 +7,8 @@ import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.Disk;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.node.join.ClusterSeat;
-import io.biplane.sqlserver.control.ControlState;
-import io.biplane.sqlserver.control.ControlStateCodec;
+import io.biplane.sqlserver.system.ControlState;
+import io.biplane.sqlserver.system.ControlStateCodec;
 
 import java.util.ArrayList;
 import java.util.List;

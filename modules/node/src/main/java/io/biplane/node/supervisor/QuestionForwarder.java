@@ -7,8 +7,8 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.biplane.kernel.host.Transport;
 import io.biplane.node.files.FileService;
 import io.biplane.node.status.StatusService;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.rpc.RpcCaller;
 
 /**

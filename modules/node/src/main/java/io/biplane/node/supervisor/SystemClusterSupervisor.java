@@ -25,7 +25,7 @@ import io.biplane.node.change.NodeChange;
 import io.biplane.node.files.FileService;
 import io.biplane.node.status.StatusService;
 import io.biplane.settings.version.VersionRules;
-import io.biplane.sqlserver.control.ControlState;
+import io.biplane.sqlserver.system.ControlState;
 import io.biplane.sqlserver.tenant.VirtualClusters;
 
 import java.util.Optional;

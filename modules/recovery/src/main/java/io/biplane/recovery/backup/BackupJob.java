@@ -8,8 +8,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.job.JobEnd;
 import io.biplane.sqlserver.job.ScheduledJobType;
@@ -17,6 +16,7 @@ import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobStatus;
 import io.biplane.sqlserver.record.ScheduleRecord;
+import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.Comparator;

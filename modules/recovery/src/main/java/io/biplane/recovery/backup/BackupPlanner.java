@@ -28,14 +28,14 @@ import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.ServerView;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.control.TenantData;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.JobSpec;
 import io.biplane.sqlserver.record.JobTable;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.List;
 import java.util.Optional;

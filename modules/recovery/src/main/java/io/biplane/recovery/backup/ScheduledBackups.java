@@ -10,8 +10,8 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.record.ScheduleTable;
 

@@ -16,7 +16,7 @@ import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -3,7 +3,7 @@ package io.biplane.recovery.collection;
 import io.biplane.settings.registry.Setting;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sqlserver.control.ServerView;
+import io.biplane.sqlserver.context.ServerView;
 
 /** The settings by which an administrator turns statements off. */
 public final class Features {

@@ -12,10 +12,10 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.SystemTime;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobStatus;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.List;
 import java.util.Optional;

@@ -12,9 +12,9 @@ import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.TxnOptions;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Transactions;
-import io.biplane.sqlserver.control.ZoneReconciler;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.system.Transactions;
+import io.biplane.sqlserver.tenant.ZoneReconciler;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
 

@@ -19,7 +19,7 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 
 import java.time.Duration;
 import java.util.List;

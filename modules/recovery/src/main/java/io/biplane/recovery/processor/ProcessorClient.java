@@ -7,8 +7,8 @@ import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.feed.Frontier;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 
 import java.time.Duration;
 

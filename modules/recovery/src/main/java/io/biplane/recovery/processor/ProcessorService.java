@@ -4,7 +4,7 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.rpc.RpcService;
 
 import java.util.Optional;

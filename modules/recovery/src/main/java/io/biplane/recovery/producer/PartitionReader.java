@@ -8,7 +8,7 @@ import io.biplane.kv.feed.Frontier;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.bulk.RangeFeed;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;

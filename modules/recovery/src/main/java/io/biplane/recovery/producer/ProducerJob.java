@@ -7,12 +7,12 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.job.JobEnd;
 import io.biplane.sqlserver.job.JobType;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.DataState;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 import java.util.Collections;

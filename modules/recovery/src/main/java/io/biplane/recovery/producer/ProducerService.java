@@ -7,7 +7,7 @@ import io.biplane.recovery.source.SourceCodec;
 import io.biplane.recovery.source.SourceRequest;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.SystemPrivileges;
 import io.biplane.sqlserver.cost.LoginCosts;
 import io.biplane.sqlserver.rpc.RpcService;

@@ -5,10 +5,10 @@ import io.biplane.base.id.TenantId;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.user.ScramVerifier;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.AuthenticationRules;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.UserDirectory;
 import io.biplane.sqlserver.cost.LoginCosts;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import java.util.TreeMap;
 

@@ -10,7 +10,7 @@ import io.biplane.recovery.source.SourceRequest;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 
 import java.time.Duration;
 import java.util.TreeMap;

@@ -14,17 +14,17 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.TenantData;
-import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.job.JobEnd;
 import io.biplane.sqlserver.job.JobType;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobSpec;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 

@@ -10,12 +10,12 @@ import io.biplane.settings.registry.SettingNames;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.AuthenticationRules;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.ReaderTime;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.Arrays;

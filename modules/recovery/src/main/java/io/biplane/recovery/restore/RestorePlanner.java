@@ -25,12 +25,12 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.Unparser;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.SettingRules;
 import io.biplane.sqlserver.control.TenantData;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.JobSpec;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.Optional;
 import java.util.TreeMap;

@@ -15,13 +15,13 @@ import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
-import io.biplane.sqlserver.control.DroppedOwners;
 import io.biplane.sqlserver.control.SettingRules;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.job.DroppedOwners;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;
+import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
 

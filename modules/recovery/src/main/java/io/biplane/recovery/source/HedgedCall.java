@@ -3,7 +3,7 @@ package io.biplane.recovery.source;
 import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.job.Jobs;
 
 import java.util.List;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import io.biplane.recovery.storage.ExternalConnections;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.pgwire.LoginParameters;
 import io.biplane.sqlserver.record.TenantRecord;
 

@@ -13,7 +13,7 @@ import io.biplane.recovery.source.Partition;
 import io.biplane.recovery.source.StreamPlan;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 
 import java.util.ArrayList;
 import java.util.List;

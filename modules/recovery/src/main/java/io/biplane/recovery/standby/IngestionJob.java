@@ -16,7 +16,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.job.JobEnd;

@@ -10,7 +10,7 @@ import io.biplane.recovery.progress.Workers;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.bulk.BulkKv;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.TenantData;
 
 import java.time.Duration;

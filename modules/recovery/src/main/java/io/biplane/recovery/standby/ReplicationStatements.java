@@ -15,10 +15,10 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.TenantData;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.job.Jobs;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 import java.util.List;

@@ -16,12 +16,12 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.time.Interval;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.control.TenantData;
-import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.TenantReplication;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -9,12 +9,12 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.JobClaim;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobStatus;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 import java.util.function.BiFunction;

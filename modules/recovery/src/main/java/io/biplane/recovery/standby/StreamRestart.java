@@ -21,12 +21,12 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.Unparser;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorPort;
-import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.control.TenantData;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.List;
 import java.util.Optional;

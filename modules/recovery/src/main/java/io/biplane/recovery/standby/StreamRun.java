@@ -14,10 +14,10 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.job.JobContext;
+import io.biplane.sqlserver.job.Jobs;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 import java.util.Collections;

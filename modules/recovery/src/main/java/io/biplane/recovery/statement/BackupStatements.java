@@ -14,12 +14,12 @@ import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorPort;
-import io.biplane.sqlserver.control.Jobs;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.control.SystemPrivileges;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.List;
 

@@ -16,7 +16,7 @@ import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.ReplicationStatement;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 
 import java.util.List;
 

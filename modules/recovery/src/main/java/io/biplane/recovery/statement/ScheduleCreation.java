@@ -16,13 +16,13 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.TimestampText;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.Schedules;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.job.Jobs;
+import io.biplane.sqlserver.job.Schedules;
 import io.biplane.sqlserver.record.Cron;
 import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.record.ScheduleSpec;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 import java.util.List;

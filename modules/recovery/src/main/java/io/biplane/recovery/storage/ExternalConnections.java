@@ -12,9 +12,9 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.RowCodec;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.biplane.recovery.storage;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;

@@ -8,11 +8,11 @@ import io.biplane.base.key.Key;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
 import io.biplane.sqlserver.record.RowCodec;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.List;

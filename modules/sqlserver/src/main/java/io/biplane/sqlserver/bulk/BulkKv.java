@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.bulk;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Sleeper;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
@@ -103,7 +104,7 @@ public final class BulkKv {
     }
 
     /** Opens a rangefeed that delivers the versions of each span above the span's own time. */
-    public RangeFeed feed(List<Frontier.Entry> spans, RangeFeed.Sleeper timers) {
+    public RangeFeed feed(List<Frontier.Entry> spans, Sleeper timers) {
         return new RangeFeed(kv, timers, spans);
     }
 

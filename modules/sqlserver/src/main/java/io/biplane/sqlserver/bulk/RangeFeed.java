@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.bulk;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Sleeper;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
@@ -23,12 +24,6 @@ public final class RangeFeed {
     private final RangeFeedClient client;
     private Optional<Promise<FeedEvents>> waiting = Optional.empty();
     private Optional<SqlError> failure = Optional.empty();
-
-    /** Completes a promise on the owning actor after a delay. */
-    @FunctionalInterface
-    public interface Sleeper {
-        Promise<?> sleep(Duration delay);
-    }
 
     RangeFeed(KvPort kv, Sleeper timers, List<Frontier.Entry> spans) {
         this.client = new RangeFeedClient(new Owner(kv, timers));

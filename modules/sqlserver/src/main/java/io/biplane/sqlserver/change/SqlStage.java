@@ -33,7 +33,7 @@ public enum SqlStage implements Stage {
     RERUN,
     /**
      * It has asked its node's coordinator. Told under the
-     * {@link io.biplane.sqlserver.control.CoordinatorClient.Question}, as all that follows of it;
+     * {@link io.biplane.sqlserver.context.CoordinatorClient.Question}, as all that follows of it;
      * about the id of the statement.
      */
     COORDINATE,

@@ -10,8 +10,11 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.record.TenantCapabilities;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -21,9 +21,13 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -11,6 +11,9 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.bulk.Fingerprint;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.ServerView;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 

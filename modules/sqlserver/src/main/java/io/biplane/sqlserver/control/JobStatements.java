@@ -9,9 +9,14 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.Null;
-import io.biplane.sql.types.TimestampText;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.job.Jobs;
+import io.biplane.sqlserver.job.Schedules;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobStatus;
+import io.biplane.sqlserver.record.RowCodec;
+import io.biplane.sqlserver.system.Transactions;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -23,7 +28,6 @@ import java.util.function.Predicate;
 /** The statements on jobs and schedules. Source of the errors: CockroachDB {@code pkg/jobs}. */
 @NullMarked
 final class JobStatements implements JobPort {
-    private static final long NANOS_PER_MICRO = 1_000L;
 
     private static final Comparator<JobRecord> SHOWN_ORDER = Comparator.<JobRecord>comparingLong(
                     job -> job.status().isFinished() ? job.modifiedAtNanos() : Long.MAX_VALUE)
@@ -58,20 +62,15 @@ final class JobStatements implements JobPort {
             job.user(),
             job.status().word(),
             runningStatus.isEmpty() || job.status().isFinished() ? Null.NULL : runningStatus,
-            timestamp(job.createdAtNanos()),
-            timestamp(job.createdAtNanos()),
-            job.status().isFinished() ? timestamp(job.modifiedAtNanos()) : Null.NULL,
-            timestamp(job.modifiedAtNanos()),
+            RowCodec.timestamp(job.createdAtNanos()),
+            RowCodec.timestamp(job.createdAtNanos()),
+            job.status().isFinished() ? RowCodec.timestamp(job.modifiedAtNanos()) : Null.NULL,
+            RowCodec.timestamp(job.modifiedAtNanos()),
             job.progress().fraction(),
             job.error().map(SqlError::message).orElse(""),
             job.claim().coordinator().<Object>map(node -> (long) node.value()).orElse(Null.NULL),
             job.spec().scheduleId() == 0 ? Null.NULL : (Object) job.spec().scheduleId()
         };
-    }
-
-    /** A wall time as a value of TIMESTAMPTZ. */
-    static Object timestamp(long wallNanos) {
-        return wallNanos / NANOS_PER_MICRO - TimestampText.EPOCH_MICROS;
     }
 
     @Override

@@ -26,7 +26,14 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.job.GcJobs;
+import io.biplane.sqlserver.job.SchemaChangeJobs;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.system.EventLog;
+import io.biplane.sqlserver.system.LeaseHolders;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import java.util.Optional;
 import java.util.SortedMap;

@@ -10,6 +10,8 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Null;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.status.DecommissionRules;
 import io.biplane.sqlserver.status.NodeInfo;
 import io.biplane.sqlserver.status.StatusReply;
@@ -70,7 +72,7 @@ final class NodeStatements {
     }
 
     private static Object time(long wallNanos) {
-        return wallNanos > 0 ? JobStatements.timestamp(wallNanos) : Null.NULL;
+        return wallNanos > 0 ? RowCodec.timestamp(wallNanos) : Null.NULL;
     }
 
     /** Checks all nodes of the statement before it changes any. */

@@ -5,6 +5,7 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sqlserver.context.ServerView;
 
 import org.jspecify.annotations.NullMarked;
 

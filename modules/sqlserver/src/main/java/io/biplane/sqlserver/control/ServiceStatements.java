@@ -6,8 +6,11 @@ import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.List;
 

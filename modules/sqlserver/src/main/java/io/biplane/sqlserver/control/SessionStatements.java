@@ -9,10 +9,13 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.SystemPrivilege;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.status.ListedSession;
 import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.sqlserver.status.StatusRequest;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -47,9 +50,9 @@ final class SessionStatements {
                     session.application(),
                     session.active().map(ListedSession.Query::text).orElse(""),
                     session.lastStatement(),
-                    JobStatements.timestamp(session.startedAtNanos()),
+                    RowCodec.timestamp(session.startedAtNanos()),
                     session.active()
-                            .map(query -> JobStatements.timestamp(query.startedAtNanos()))
+                            .map(query -> RowCodec.timestamp(query.startedAtNanos()))
                             .orElse(NULL)
                 }),
                 (node, error) -> new Object[] {
@@ -65,7 +68,7 @@ final class SessionStatements {
                     node,
                     session.id(),
                     session.user(),
-                    JobStatements.timestamp(query.startedAtNanos()),
+                    RowCodec.timestamp(query.startedAtNanos()),
                     query.text(),
                     session.client(),
                     session.application()

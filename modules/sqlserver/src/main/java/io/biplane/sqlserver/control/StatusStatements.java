@@ -9,9 +9,12 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.Null;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.status.StatusReply;
+import io.biplane.sqlserver.system.EventLog;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 

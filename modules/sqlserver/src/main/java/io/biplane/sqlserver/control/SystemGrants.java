@@ -9,9 +9,12 @@ import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;
+import io.biplane.sqlserver.system.Transactions;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -8,7 +8,9 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.privilege.SystemPrivilege;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.UserRecord;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -15,10 +15,14 @@ import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -17,6 +17,9 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.DroppedObject;
 import io.biplane.sqlserver.record.RowCodec;
@@ -24,6 +27,7 @@ import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantCapabilities;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.TenantReplication;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.List;

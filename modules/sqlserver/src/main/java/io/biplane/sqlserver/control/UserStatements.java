@@ -15,11 +15,16 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.user.ScramVerifier;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.cost.LoginCosts;
+import io.biplane.sqlserver.job.DroppedOwners;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;
+import io.biplane.sqlserver.system.LeaseHolders;
+import io.biplane.sqlserver.system.Transactions;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import java.util.ArrayList;
 import java.util.List;

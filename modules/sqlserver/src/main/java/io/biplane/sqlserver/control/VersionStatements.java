@@ -2,7 +2,6 @@ package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
-import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.kv.server.ServiceMode;
@@ -16,13 +15,17 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.ScanPage;
 import io.biplane.sqlserver.change.FinalizationBegun;
 import io.biplane.sqlserver.change.SqlServerChange;
-import io.biplane.sqlserver.record.InstanceRecord;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.context.ServerView;
+import io.biplane.sqlserver.job.Migrations;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.LiveInstances;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -163,7 +166,8 @@ public final class VersionStatements {
      */
     private static Promise<ControlReply> raiseTenant(
             ControlContext context, ClusterVersion from, ClusterVersion to) {
-        return Transactions.run(context.kv(), transaction -> instances(context, transaction))
+        return Transactions.run(
+                        context.kv(), transaction -> LiveInstances.binaries(context, transaction))
                 .flatMap(binaries -> {
                     refuse(VersionRules.refusalByInstances(binaries, to));
                     return context.coordinator()
@@ -174,44 +178,6 @@ public final class VersionStatements {
                 .flatMap(fenced -> Migrations.run(context, from, to))
                 .flatMap(migrated -> write(context, from, to))
                 .flatMap(done -> published(context));
-    }
-
-    /** Why a finalization cannot go on: a node of the virtual cluster that does not answer. */
-    public static Promise<Optional<String>> obstacle(ControlContext context, ClusterVersion to) {
-        if (context.server().tenant().isSystem()) {
-            return context.coordinator().ask(new CoordinatorPort.ValidateStorageVersion(to));
-        }
-        return Transactions.run(context.kv(), transaction -> instances(context, transaction))
-                .flatMap(binaries -> context.coordinator()
-                        .ask(new CoordinatorPort.ReachServers(List.copyOf(binaries.keySet()))));
-    }
-
-    /** Binaries of the virtual cluster's SQL servers whose sessions have not expired, by node. */
-    public static Promise<TreeMap<NodeId, ClusterVersion>> instances(
-            ControlContext context, KvTransaction transaction) {
-        return liveInstances(context, transaction).map(instances -> {
-            TreeMap<NodeId, ClusterVersion> binaries = new TreeMap<>();
-            instances.forEach((node, row) -> binaries.put(node, row.binary()));
-            return binaries;
-        });
-    }
-
-    /** Rows of the virtual cluster's SQL servers whose sessions have not expired, by node. */
-    static Promise<TreeMap<NodeId, InstanceRecord>> liveInstances(
-            ControlContext context, KvTransaction transaction) {
-        TenantId tenant = context.server().tenant();
-        long nowNanos = context.server().clock().peek().wallNanos();
-        return Transactions.scan(transaction, SystemTables.sqlInstances(tenant), new ArrayList<>())
-                .map(rows -> {
-                    TreeMap<NodeId, InstanceRecord> live = new TreeMap<>();
-                    for (ScanPage.Pair row : rows) {
-                        InstanceRecord instance = InstanceRecord.decode(row.value());
-                        if (instance.expiresAtNanos() > nowNanos) {
-                            live.put(SystemTables.instanceOf(tenant, row.key()), instance);
-                        }
-                    }
-                    return live;
-                });
     }
 
     /**

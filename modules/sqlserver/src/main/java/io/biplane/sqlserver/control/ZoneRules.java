@@ -14,6 +14,7 @@ import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;

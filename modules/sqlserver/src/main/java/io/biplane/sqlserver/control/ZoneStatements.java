@@ -1,49 +1,45 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.async.Unit;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.settings.zone.ZoneField;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.system.Transactions;
+import io.biplane.sqlserver.system.ZoneStore;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * Reads and writes {@code system.zones} for a session. A change is done when its row is written;
- * {@link ZoneReconciler} passes it on to the ranges.
+ * the zone reconciler passes it on to the ranges.
  */
 @NullMarked
 final class ZoneStatements implements ZonePort {
     private final ControlContext context;
     private final ZoneTable table;
+    private final ZoneStore store;
     private final SpanConfig defaults;
 
     ZoneStatements(ControlContext context) {
         this.context = context;
         this.table = new ZoneTable(context.server().tenant());
+        this.store = new ZoneStore(context);
         this.defaults = context.server().zoneDefaults().config();
     }
 
@@ -113,8 +109,8 @@ final class ZoneStatements implements ZonePort {
     private Promise<?> change(ZoneId zone, Function<ZoneTree, Optional<ZoneConfig>> next) {
         return Transactions.run(
                 context.kv(),
-                transaction -> stored(transaction)
-                        .flatMap(stored -> catalog(transaction).then(catalog -> {
+                transaction -> store.stored(transaction)
+                        .flatMap(stored -> store.catalog(transaction).then(catalog -> {
                             ZoneTree before = new ZoneTree(catalog, stored);
                             if (!before.exists(zone)) {
                                 throw new SqlException(
@@ -125,30 +121,6 @@ final class ZoneStatements implements ZonePort {
                             ZoneRules.checkChange(before, after, zone, context.server());
                             table.write(transaction, stored, after.rows());
                         })));
-    }
-
-    /** Gives the fields of indexes to the indexes with the new ids. */
-    Promise<?> move(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
-        return stored(transaction).then(stored -> {
-            TreeMap<ZoneId, ZoneConfig> moved = new TreeMap<>(stored);
-            newIds.forEach((old, id) -> Optional.ofNullable(moved.remove(new ZoneId(tableId, old)))
-                    .ifPresent(config -> moved.put(new ZoneId(tableId, id), config)));
-            table.write(transaction, stored, moved);
-        });
-    }
-
-    /** Keeps the fields of tables that are about to be dropped, so that their TTL still holds. */
-    Promise<?> keepForDropped(KvTransaction transaction, Collection<Long> tables) {
-        return stored(transaction)
-                .flatMap(stored -> stored.isEmpty()
-                        ? Promise.done()
-                        : catalog(transaction).map(catalog -> {
-                            table.write(
-                                    transaction,
-                                    new TreeMap<>(),
-                                    new ZoneTree(catalog, stored).rowsForDropped(tables));
-                            return Unit.UNIT;
-                        }));
     }
 
     @Override
@@ -187,26 +159,7 @@ final class ZoneStatements implements ZonePort {
     }
 
     private Promise<ZoneTree> tree(CatalogSnapshot catalog) {
-        return Transactions.run(context.kv(), this::stored)
+        return Transactions.run(context.kv(), store::stored)
                 .map(stored -> new ZoneTree(catalog, stored));
-    }
-
-    /** The zones and the catalog, as of one instant. */
-    Promise<ZoneTree> tree() {
-        return Transactions.run(
-                context.kv(),
-                transaction -> stored(transaction)
-                        .flatMap(stored -> catalog(transaction)
-                                .map(catalog -> new ZoneTree(catalog, stored))));
-    }
-
-    private Promise<SortedMap<ZoneId, ZoneConfig>> stored(KvTransaction transaction) {
-        return Transactions.scan(
-                        transaction, ZoneTable.span(context.server().tenant()), new ArrayList<>())
-                .map(table::read);
-    }
-
-    private Promise<CatalogSnapshot> catalog(KvTransaction transaction) {
-        return new CatalogStore(TenantKeys.prefix(context.server().tenant())).load(transaction);
     }
 }

@@ -6,8 +6,7 @@
  * plane. Rules are pure ({@link io.biplane.sqlserver.control.ServiceRules},
  * {@link io.biplane.sqlserver.control.SettingRules}); statements read and write rows in
  * transactions of the context session, as the modelled system does; what needs other nodes goes
- * through {@link io.biplane.sqlserver.control.CoordinatorPort}.
- * {@link io.biplane.sqlserver.control.ControlState} is one node's copy of the system's rows.
+ * through {@link io.biplane.sqlserver.context.CoordinatorPort}.
  *
  * <p>Leaves out: replication streams.
  *

@@ -11,9 +11,9 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
-import io.biplane.sqlserver.control.Transactions;
 import io.biplane.sqlserver.record.DroppedObject;
 import io.biplane.sqlserver.record.JobProgress;
+import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
 

@@ -7,11 +7,10 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.change.SqlServerChange;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;

@@ -10,14 +10,13 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.change.ServerMeasurement;
 import io.biplane.sqlserver.change.SqlServerChange;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.JobClaim;
 import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,6 @@ package io.biplane.sqlserver.job;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.control.Jobs;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobStatus;
 

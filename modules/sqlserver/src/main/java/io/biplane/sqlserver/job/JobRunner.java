@@ -15,14 +15,13 @@ import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.ServerView;
-import io.biplane.sqlserver.control.Timers;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorClient;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobStatus;
+import io.biplane.sqlserver.timer.Timers;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.Optional;

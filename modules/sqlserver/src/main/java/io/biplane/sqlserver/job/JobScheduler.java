@@ -5,13 +5,12 @@ import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.Jobs;
-import io.biplane.sqlserver.control.Transactions;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.record.ScheduleSpec;
 import io.biplane.sqlserver.record.ScheduleTable;
+import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 import java.util.List;

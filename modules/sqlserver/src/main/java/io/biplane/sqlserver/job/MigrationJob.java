@@ -5,9 +5,8 @@ import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.control.Migrations;
-import io.biplane.sqlserver.control.VersionStatements;
 import io.biplane.sqlserver.record.JobProgress;
+import io.biplane.sqlserver.system.LiveInstances;
 
 import java.time.Duration;
 
@@ -39,7 +38,7 @@ public final class MigrationJob implements JobType {
     }
 
     private static Promise<Unit> awaitNodes(JobContext job, ClusterVersion to) {
-        return VersionStatements.obstacle(job.control(), to)
+        return LiveInstances.obstacle(job.control(), to)
                 .flatMap(obstacle -> obstacle.map(why -> show(job, "waiting: " + why)
                                 .flatMap(shown -> job.sleep(ASK_INTERVAL))
                                 .flatMap(woken -> awaitNodes(job, to)))

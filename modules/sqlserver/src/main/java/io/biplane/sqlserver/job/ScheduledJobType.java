@@ -2,7 +2,7 @@ package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.ScheduleRecord;
 
 /**

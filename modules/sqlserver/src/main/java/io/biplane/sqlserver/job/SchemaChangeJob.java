@@ -15,10 +15,8 @@ import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluators;
 import io.biplane.sql.scalar.SessionInfo;
 import io.biplane.sql.types.TimestampText;
-import io.biplane.sqlserver.control.GcJobs;
-import io.biplane.sqlserver.control.LeaseHolders;
-import io.biplane.sqlserver.control.SchemaChangeJobs;
 import io.biplane.sqlserver.record.JobProgress;
+import io.biplane.sqlserver.system.LeaseHolders;
 
 import java.util.Optional;
 import java.util.function.Function;

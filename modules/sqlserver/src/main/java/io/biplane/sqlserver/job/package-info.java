@@ -4,7 +4,7 @@
  * <p>Entry types: {@link io.biplane.sqlserver.job.JobType}, which a kind of job implements, and
  * {@link io.biplane.sqlserver.job.JobRegistry}, of which each SQL server has one.
  * {@link io.biplane.sqlserver.job.JobScheduler} starts the jobs of schedules. Statements create
- * jobs through {@link io.biplane.sqlserver.control.Jobs}.
+ * jobs through {@link io.biplane.sqlserver.job.Jobs}.
  *
  * <p>Invariants: each attempt increments the run number in the job's row, and writes the row only
  * while that number is unchanged. So an earlier attempt can never checkpoint or finish the job. Its

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.record;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
+import io.biplane.sql.types.TimestampText;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,11 @@ public final class RowCodec {
      */
     public static String decodeOne(byte[] value) {
         return decode(value, ONE_CELL).get(0);
+    }
+
+    /** A wall time as a TIMESTAMP cell of a result. */
+    public static Object timestamp(long wallNanos) {
+        return wallNanos / 1_000 - TimestampText.EPOCH_MICROS;
     }
 
     static byte[] encode(int format, List<String> cells) {

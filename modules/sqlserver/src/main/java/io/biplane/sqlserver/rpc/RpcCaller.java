@@ -14,8 +14,8 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorPort;
 
 import java.util.Optional;
 import java.util.TreeMap;

@@ -11,10 +11,10 @@ import io.biplane.base.async.Promise;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.Timers;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.job.JobRunner;
+import io.biplane.sqlserver.timer.Timers;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.biplane.sqlserver.rpc;
 
 import io.biplane.base.async.Promise;
 import io.biplane.sql.types.Bytes;
-import io.biplane.sqlserver.control.ControlContext;
+import io.biplane.sqlserver.context.ControlContext;
 
 /** A service of the system cluster's SQL server on each node. */
 public interface RpcService {

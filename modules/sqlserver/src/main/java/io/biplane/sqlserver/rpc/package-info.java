@@ -3,7 +3,7 @@
  *
  * <p>Entry types: {@link io.biplane.sqlserver.rpc.RpcService} is implemented by a service of the
  * system cluster. {@link io.biplane.sqlserver.rpc.RpcCaller} carries out a node's calls, which any
- * actor makes through its {@link io.biplane.sqlserver.control.CoordinatorPort}.
+ * actor makes through its {@link io.biplane.sqlserver.context.CoordinatorPort}.
  *
  * <p>Left out: the meaning of requests and replies, which are bytes here, and retries.
  *

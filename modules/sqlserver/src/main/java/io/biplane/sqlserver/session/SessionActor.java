@@ -34,12 +34,12 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.change.WritesCommitted;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.control.NodeControlPlane;
-import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowProtocol;
+import io.biplane.sqlserver.timer.Timers;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.biplane.kv.route.KvClient;
 import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;
 import io.biplane.sql.session.StatementResult;
-import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.flow.FlowProtocol;
 
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import akka.actor.typed.ActorRef;
 
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.session.TenantSql;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorClient;
-import io.biplane.sqlserver.control.ServerView;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorClient;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.transaction.KvPort;

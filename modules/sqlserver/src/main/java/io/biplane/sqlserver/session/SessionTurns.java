@@ -6,8 +6,8 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.sql.exec.TimeSlice;
-import io.biplane.sqlserver.control.Timers;
 import io.biplane.sqlserver.cost.SqlCostModel;
+import io.biplane.sqlserver.timer.Timers;
 
 import java.time.Duration;
 import java.util.TreeMap;

@@ -8,7 +8,7 @@ import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.change.StatementEnded;
-import io.biplane.sqlserver.control.ServerView;
+import io.biplane.sqlserver.context.ServerView;
 
 import java.time.Duration;
 

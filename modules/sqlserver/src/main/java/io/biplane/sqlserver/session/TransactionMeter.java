@@ -3,7 +3,7 @@ package io.biplane.sqlserver.session;
 import io.biplane.sql.session.SessionState;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.change.ServerMeasurement;
-import io.biplane.sqlserver.control.ServerView;
+import io.biplane.sqlserver.context.ServerView;
 
 import org.jspecify.annotations.NullMarked;
 

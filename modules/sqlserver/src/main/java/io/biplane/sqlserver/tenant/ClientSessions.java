@@ -13,7 +13,6 @@ import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.AuthenticationRules;
-import io.biplane.sqlserver.control.UserDirectory;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.session.SessionActivity;
 import io.biplane.sqlserver.session.SessionActor;
@@ -22,6 +21,7 @@ import io.biplane.sqlserver.session.SessionSetup;
 import io.biplane.sqlserver.status.ListedSession;
 import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.sqlserver.status.StatusRequest;
+import io.biplane.sqlserver.system.UserDirectory;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.ArrayList;

@@ -6,10 +6,10 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
-import io.biplane.sqlserver.control.PollPace;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.timer.PollPace;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -5,7 +5,7 @@ import io.biplane.base.key.Key;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sqlserver.control.SchemaChangeJobs;
+import io.biplane.sqlserver.job.SchemaChangeJobs;
 
 import org.jspecify.annotations.NullMarked;
 

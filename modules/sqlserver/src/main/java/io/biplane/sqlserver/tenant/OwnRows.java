@@ -16,8 +16,8 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.KeyEncoding;
-import io.biplane.sqlserver.control.ControlRows;
 import io.biplane.sqlserver.record.InstanceRecord;
+import io.biplane.sqlserver.system.ControlRows;
 import io.biplane.sqlserver.zone.ZoneTable;
 
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
-import io.biplane.sqlserver.control.UserDirectory;
+import io.biplane.sqlserver.system.UserDirectory;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import org.jspecify.annotations.NullMarked;

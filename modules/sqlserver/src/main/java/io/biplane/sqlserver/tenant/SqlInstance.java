@@ -13,12 +13,13 @@ import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.TxnOptions;
-import io.biplane.sqlserver.control.ControlContext;
-import io.biplane.sqlserver.control.CoordinatorPort;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.control.VersionStatements;
 import io.biplane.sqlserver.flow.FlowProtocol;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.system.LiveInstances;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;
@@ -146,7 +147,7 @@ final class SqlInstance {
         }
         isUpgrading = true;
         KvTransaction transaction = kv.begin(TxnOptions.implicit(true, 0));
-        VersionStatements.instances(context, transaction).onComplete(outcome -> {
+        LiveInstances.binaries(context, transaction).onComplete(outcome -> {
             transaction.rollback();
             isUpgrading = false;
             if (outcome instanceof Promise.Success<TreeMap<NodeId, ClusterVersion>> read) {

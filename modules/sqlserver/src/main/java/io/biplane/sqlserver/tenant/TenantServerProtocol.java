@@ -9,7 +9,7 @@ import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sqlserver.connect.ConnectProtocol;
-import io.biplane.sqlserver.control.CoordinatorClient;
+import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.record.TenantRecord;

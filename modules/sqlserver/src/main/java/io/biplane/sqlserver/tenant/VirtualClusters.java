@@ -20,10 +20,10 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sqlserver.connect.RoutingTable;
-import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.status.StatusReply;
+import io.biplane.sqlserver.system.ControlState;
 
 import java.time.Duration;
 import java.util.ArrayList;

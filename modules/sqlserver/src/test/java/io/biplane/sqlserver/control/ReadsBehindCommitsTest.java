@@ -28,11 +28,18 @@ import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.bulk.BulkKv;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.context.Ranges;
+import io.biplane.sqlserver.context.RemoteAccess;
+import io.biplane.sqlserver.context.ServerView;
+import io.biplane.sqlserver.context.TenantPolicy;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.status.StatusReply;
 import io.biplane.sqlserver.status.StatusRequest;
+import io.biplane.sqlserver.timer.Timers;
 import io.biplane.sqlserver.zone.ZoneDefaults;
 
 import org.junit.jupiter.api.AfterEach;

@@ -22,7 +22,7 @@ import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingsRegistry;
 import io.biplane.sql.types.KeyEncoding;
-import io.biplane.sqlserver.control.TenantPolicy;
+import io.biplane.sqlserver.context.TenantPolicy;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;

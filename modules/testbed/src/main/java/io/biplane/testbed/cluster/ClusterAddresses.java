@@ -2,7 +2,7 @@ package io.biplane.testbed.cluster;
 
 import io.biplane.recovery.source.SourceUri;
 import io.biplane.sql.user.ScramVerifier;
-import io.biplane.sqlserver.control.RemoteAccess;
+import io.biplane.sqlserver.context.RemoteAccess;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -7,7 +7,7 @@ import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.node.supervisor.EngineKind;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.registry.SettingAssignment;
-import io.biplane.sqlserver.control.TenantPolicy;
+import io.biplane.sqlserver.context.TenantPolicy;
 import io.biplane.storage.cache.BlockCache;
 
 import java.util.ArrayList;

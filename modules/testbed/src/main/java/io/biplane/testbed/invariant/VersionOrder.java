@@ -9,8 +9,8 @@ import io.biplane.settings.version.Releases;
 import io.biplane.sqlserver.change.FinalizationBegun;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.VersionRead;
-import io.biplane.sqlserver.control.ControlState;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.ControlState;
 import io.biplane.sqlserver.tenant.VirtualClusters;
 
 import java.util.Collection;

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -7,12 +7,15 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.change.SqlServerChange;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.record.JobClaim;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobSpec;
 import io.biplane.sqlserver.record.JobStatus;
 import io.biplane.sqlserver.record.JobTable;
+import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import org.jspecify.annotations.NullMarked;
@@ -44,7 +47,7 @@ public final class Jobs {
     }
 
     /** @param onWait is run before each pause of a statement that waits for a job */
-    Jobs(ControlContext context, Runnable onWait) {
+    public Jobs(ControlContext context, Runnable onWait) {
         this.onWait = onWait;
         this.context = context;
         this.table = new JobTable(context.server().tenant());
@@ -68,7 +71,7 @@ public final class Jobs {
     }
 
     /** Those of any virtual cluster whose keys the transaction may read. */
-    static Promise<List<JobRecord>> all(KvTransaction transaction, TenantId owner) {
+    public static Promise<List<JobRecord>> all(KvTransaction transaction, TenantId owner) {
         JobTable table = new JobTable(owner);
         return Transactions.scan(transaction, JobTable.span(owner), new ArrayList<>())
                 .map(rows -> rows.stream()
@@ -145,7 +148,7 @@ public final class Jobs {
     }
 
     /** Cancels a job, even a paused one, and returns it once it has finished in any way. */
-    Promise<JobRecord> cancel(long id) {
+    public Promise<JobRecord> cancel(long id) {
         return Transactions.run(
                         context.kv(),
                         transaction -> table.get(transaction, id)
@@ -163,7 +166,7 @@ public final class Jobs {
     }
 
     /** The job once it has a wanted status. */
-    Promise<JobRecord> await(long id, Predicate<JobStatus> isWanted) {
+    public Promise<JobRecord> await(long id, Predicate<JobStatus> isWanted) {
         return poll(id, isWanted, context.server().services().monotonicNanos());
     }
 

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -14,8 +14,10 @@ import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.ddl.SchemaChanger;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.Unparser;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobSpec;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 

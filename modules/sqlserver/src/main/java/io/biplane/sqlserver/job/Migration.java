@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
@@ -13,6 +13,7 @@ import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.system.UserDirectory;
 
 import org.jspecify.annotations.NullMarked;
 

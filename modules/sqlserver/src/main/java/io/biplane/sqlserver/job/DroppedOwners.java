@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;

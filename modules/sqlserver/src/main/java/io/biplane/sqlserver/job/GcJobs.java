@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.DroppedData;
@@ -6,7 +6,9 @@ import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.Unparser;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.DroppedObject;
+import io.biplane.sqlserver.system.ZoneStore;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -43,7 +45,7 @@ public final class GcJobs implements DroppedData {
 
     private Promise<?> tables(KvTransaction transaction, List<Long> ids, String statement) {
         create(transaction, ids, 0, statement);
-        return new ZoneStatements(context).keepForDropped(transaction, ids);
+        return new ZoneStore(context).keepForDropped(transaction, ids);
     }
 
     @Override
@@ -59,7 +61,7 @@ public final class GcJobs implements DroppedData {
     public Promise<?> replaced(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
         return newIds.isEmpty()
                 ? Promise.done()
-                : new ZoneStatements(context).move(transaction, tableId, newIds);
+                : new ZoneStore(context).move(transaction, tableId, newIds);
     }
 
     private void create(

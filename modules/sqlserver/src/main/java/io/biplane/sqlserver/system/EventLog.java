@@ -1,10 +1,13 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.system;
 
 import io.biplane.base.async.Promise;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.admin.EventSink;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.record.EventTable;
+import io.biplane.sqlserver.record.RowCodec;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +27,7 @@ public final class EventLog implements EventSink {
     private final ControlContext context;
     private final EventTable table;
 
-    EventLog(ControlContext context) {
+    public EventLog(ControlContext context) {
         this.context = context;
         this.table = new EventTable(context.server().tenant());
     }
@@ -46,7 +49,7 @@ public final class EventLog implements EventSink {
         });
     }
 
-    Promise<List<Object[]>> rows() {
+    public Promise<List<Object[]>> rows() {
         return Transactions.run(
                         context.kv(),
                         transaction ->
@@ -54,7 +57,7 @@ public final class EventLog implements EventSink {
                 .map(pairs -> pairs.stream()
                         .map(pair -> table.read(pair.key(), pair.value()))
                         .map(entry -> new Object[] {
-                            JobStatements.timestamp(entry.atNanos()),
+                            RowCodec.timestamp(entry.atNanos()),
                             entry.type(),
                             entry.node(),
                             entry.info(),

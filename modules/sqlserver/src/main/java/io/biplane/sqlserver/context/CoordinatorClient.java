@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.context;
 
 import akka.actor.typed.ActorRef;
 

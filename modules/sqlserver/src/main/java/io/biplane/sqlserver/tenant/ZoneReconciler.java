@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
@@ -8,6 +8,10 @@ import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.system.Transactions;
+import io.biplane.sqlserver.system.ZoneStore;
 import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;
@@ -88,7 +92,7 @@ public final class ZoneReconciler {
         return reconcile(
                 transaction,
                 tenant,
-                () -> new ZoneStatements(context)
+                () -> new ZoneStore(context)
                         .tree()
                         .map(tree ->
                                 isCoalesced ? tree.records(tenant) : tree.recordPerIndex(tenant)));

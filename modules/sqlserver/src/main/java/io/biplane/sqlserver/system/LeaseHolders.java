@@ -1,10 +1,12 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.system;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -19,8 +21,7 @@ public final class LeaseHolders {
 
     /** The leases are read after the change, so a server that renews later reads the change too. */
     public static Promise<Unit> await(ControlContext context) {
-        return Transactions.run(
-                        context.kv(), reads -> VersionStatements.liveInstances(context, reads))
+        return Transactions.run(context.kv(), reads -> LiveInstances.rows(context, reads))
                 .flatMap(instances -> {
                     TreeMap<NodeId, Long> leases = new TreeMap<>();
                     instances.forEach((node, row) -> leases.put(node, row.expiresAtNanos()));
@@ -36,7 +37,7 @@ public final class LeaseHolders {
      *
      * @param change what was committed, for the message
      */
-    static Promise<Unit> awaitAfter(String change, ControlContext context) {
+    public static Promise<Unit> awaitAfter(String change, ControlContext context) {
         return await(context)
                 .recover(
                         SqlError.class,

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.system;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.system;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
@@ -8,6 +8,7 @@ import io.biplane.kv.server.TenantAccess;
 import io.biplane.kv.server.TenantDirectory;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sqlserver.context.TenantPolicy;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;

@@ -1,11 +1,11 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.timer;
 
 import akka.actor.typed.javadsl.TimerScheduler;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Sleeper;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.bulk.RangeFeed;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -17,13 +17,13 @@ import java.util.function.LongFunction;
 
 /** One actor's timers, as promises. The actor passes each of their messages to {@link #onWake}. */
 @NullMarked
-public final class Timers implements RangeFeed.Sleeper {
+public final class Timers implements Sleeper {
     private final BiConsumer<Long, Duration> start;
     private final TreeMap<Long, Promise<Unit>> sleeping = new TreeMap<>();
     private long lastId;
 
     /** @param start arranges a call of {@link #onWake} with an id after a delay */
-    Timers(BiConsumer<Long, Duration> start) {
+    public Timers(BiConsumer<Long, Duration> start) {
         this.start = start;
     }
 

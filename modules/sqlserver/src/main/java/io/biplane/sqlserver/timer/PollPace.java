@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.timer;
 
 import org.jspecify.annotations.NullMarked;
 

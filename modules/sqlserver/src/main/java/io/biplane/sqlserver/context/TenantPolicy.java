@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.context;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.kv.server.ServiceMode;
@@ -32,12 +32,12 @@ public record TenantPolicy(boolean enforcesCapabilities, boolean isLimitedToOne)
     private static final ClusterVersion SHARED_HAS_ALL = new ClusterVersion(24, 1);
 
     /** Whether a shared service has every capability at a storage cluster version. */
-    boolean grantsAllToShared(ClusterVersion version) {
+    public boolean grantsAllToShared(ClusterVersion version) {
         return !enforcesCapabilities && version.isAtLeast(SHARED_HAS_ALL);
     }
 
     /** What the kv-server goes by for a virtual cluster, at a storage cluster version. */
-    TenantAccess access(TenantRecord tenant, ClusterVersion version) {
+    public TenantAccess access(TenantRecord tenant, ClusterVersion version) {
         ServiceMode mode = tenant.serviceMode();
         return mode == ServiceMode.SHARED && grantsAllToShared(version)
                 ? TenantAccess.unrestricted(mode)
@@ -74,7 +74,7 @@ public record TenantPolicy(boolean enforcesCapabilities, boolean isLimitedToOne)
     }
 
     /** Fails with 54000 if no further virtual cluster may be added. */
-    void checkRoom(List<TenantRecord> tenants) {
+    public void checkRoom(List<TenantRecord> tenants) {
         refusalToAdd(tenants::stream).ifPresent(refusal -> {
             throw refusal.toException();
         });

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.system;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
@@ -8,6 +8,7 @@ import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sqlserver.change.UsersRead;
+import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;
@@ -40,7 +41,8 @@ public final class UserDirectory {
         });
     }
 
-    static Promise<TreeMap<String, UserRecord>> read(KvTransaction transaction, TenantId tenant) {
+    public static Promise<TreeMap<String, UserRecord>> read(
+            KvTransaction transaction, TenantId tenant) {
         return stored(transaction, tenant).map(Stored::users);
     }
 
@@ -50,8 +52,8 @@ public final class UserDirectory {
      * @param rows by name. That of public, which is no user, holds its system privileges.
      * @param roles the roles granted to each member
      */
-    record Stored(TreeMap<String, UserRow> rows, TreeMap<String, TreeSet<String>> roles) {
-        TreeMap<String, UserRecord> users() {
+    public record Stored(TreeMap<String, UserRow> rows, TreeMap<String, TreeSet<String>> roles) {
+        public TreeMap<String, UserRecord> users() {
             TreeMap<String, UserRecord> users = new TreeMap<>();
             users.put(
                     UserRecord.ADMIN, user(UserRecord.ADMIN, new UserRow(UserRecord.NO_LOGIN, "")));
@@ -72,7 +74,7 @@ public final class UserDirectory {
         }
     }
 
-    static Promise<Stored> stored(KvTransaction transaction, TenantId tenant) {
+    public static Promise<Stored> stored(KvTransaction transaction, TenantId tenant) {
         return Transactions.scan(transaction, SystemTables.users(tenant), new ArrayList<>())
                 .flatMap(users -> Transactions.scan(
                                 transaction, SystemTables.roleMembers(tenant), new ArrayList<>())

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.system;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
@@ -11,6 +11,8 @@ import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
 
@@ -52,7 +54,7 @@ public final class Transactions {
     }
 
     /** All rows of {@code system.tenants}, those being dropped included, by id. */
-    static Promise<List<TenantRecord>> tenants(KvTransaction transaction) {
+    public static Promise<List<TenantRecord>> tenants(KvTransaction transaction) {
         return scan(transaction, SystemTables.tenants(), new ArrayList<>()).map(rows -> {
             List<TenantRecord> tenants = new ArrayList<>();
             for (ScanPage.Pair row : rows) {
@@ -74,11 +76,11 @@ public final class Transactions {
     }
 
     /** The one virtual cluster meant. Fails with 42704. */
-    static TenantRecord find(List<TenantRecord> tenants, TenantSpec spec) {
+    public static TenantRecord find(List<TenantRecord> tenants, TenantSpec spec) {
         return lookUp(tenants, spec).orElseThrow(() -> new SqlException(unknown(spec)));
     }
 
-    static Optional<TenantRecord> lookUp(List<TenantRecord> tenants, TenantSpec spec) {
+    public static Optional<TenantRecord> lookUp(List<TenantRecord> tenants, TenantSpec spec) {
         for (TenantRecord tenant : tenants) {
             boolean isMeant = spec instanceof TenantSpec.ByName byName
                     ? tenant.name().equals(byName.name())
@@ -102,18 +104,18 @@ public final class Transactions {
     }
 
     /** Has this node and the others read the system's rows anew, then answers {@code Done}. */
-    static Promise<ControlReply> published(
+    public static Promise<ControlReply> published(
             ControlContext context, CoordinatorPort.Request refresh) {
         return context.coordinator().ask(refresh).map(refusal -> done(refusal));
     }
 
     /** {@code Done}, unless the node refused. */
-    static ControlReply done(Optional<String> refusal) {
+    public static ControlReply done(Optional<String> refusal) {
         return done(refusal, SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
     }
 
     /** The same with another code for the refusal. */
-    static ControlReply done(Optional<String> refusal, SqlState state) {
+    public static ControlReply done(Optional<String> refusal, SqlState state) {
         if (refusal.isPresent()) {
             throw new SqlException(state, refusal.get());
         }

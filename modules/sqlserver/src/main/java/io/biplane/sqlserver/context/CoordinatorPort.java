@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.context;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
@@ -6,10 +6,13 @@ import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.Null;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.record.ScheduleSpec;
 import io.biplane.sqlserver.record.ScheduleTable;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -48,7 +51,7 @@ public final class Schedules {
     }
 
     /** The rows of SHOW SCHEDULES. */
-    Promise<List<Object[]>> rows() {
+    public Promise<List<Object[]>> rows() {
         return Transactions.run(
                 context.kv(),
                 transaction -> all(transaction)
@@ -72,7 +75,7 @@ public final class Schedules {
                             && !job.status().isFinished())
                     .count(),
             schedule.owner(),
-            JobStatements.timestamp(schedule.createdAtNanos()),
+            RowCodec.timestamp(schedule.createdAtNanos()),
             spec.onPreviousRunning().name(),
             // CockroachDB's word for trying again at the next scheduled time.
             "RETRY_SCHED",
@@ -84,11 +87,11 @@ public final class Schedules {
     public static Object nextRun(ScheduleRecord schedule) {
         return schedule.isPaused()
                 ? Null.NULL
-                : JobStatements.timestamp(schedule.nextRunAtNanos().getAsLong());
+                : RowCodec.timestamp(schedule.nextRunAtNanos().getAsLong());
     }
 
     /** Returns how many of the schedules exist. Their running jobs are not affected. */
-    Promise<Integer> control(JobStatement.ScheduleCommand command, List<Long> ids) {
+    public Promise<Integer> control(JobStatement.ScheduleCommand command, List<Long> ids) {
         return Transactions.run(
                 context.kv(),
                 transaction -> all(transaction).map(all -> {

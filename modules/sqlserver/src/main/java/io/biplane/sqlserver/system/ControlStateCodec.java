@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.system;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;

@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
@@ -6,11 +6,13 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Key;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobSpec;
 import io.biplane.sqlserver.record.JobStatus;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -51,7 +53,7 @@ public final class Migrations {
     private Migrations() {}
 
     /** Completes when all have succeeded. A paused job holds it up until the job is resumed. */
-    static Promise<?> run(ControlContext context, ClusterVersion from, ClusterVersion to) {
+    public static Promise<?> run(ControlContext context, ClusterVersion from, ClusterVersion to) {
         Jobs jobs = new Jobs(context.as(ControlContext.NODE_USER));
         Promise<?> all = Promise.done();
         for (Migration migration : Migration.between(from, to)) {

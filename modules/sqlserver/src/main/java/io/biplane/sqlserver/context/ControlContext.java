@@ -1,7 +1,8 @@
-package io.biplane.sqlserver.control;
+package io.biplane.sqlserver.context;
 
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sqlserver.bulk.BulkKv;
+import io.biplane.sqlserver.timer.Timers;
 import io.biplane.sqlserver.transaction.KvPort;
 
 /**
