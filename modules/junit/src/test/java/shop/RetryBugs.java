@@ -58,6 +58,8 @@ public class RetryBugs {
     @BiplaneTest(seeds = 1)
     void never_commits(DataSource db, Sql sql, Chaos chaos) {
         chaos.loseCommitReply();
+        chaos.failCommit("ordres");
+        chaos.random();
         chaos.drainUnderIdleConnection();
         sql.query("SELECT 1");
     }

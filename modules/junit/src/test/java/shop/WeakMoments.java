@@ -112,21 +112,123 @@ public class WeakMoments {
             assertThat(state(connection::commit)).isEqualTo("40001");
             assertThat(lost.isOver()).isFalse();
 
-            // The RELEASE commits, so that 40001 at the COMMIT would be a lie.
-            Fault failed = chaos.failCommit();
-            execute(connection, "SAVEPOINT cockroach_restart");
-            insert(connection, 3);
-            execute(connection, "RELEASE SAVEPOINT cockroach_restart");
-            connection.commit();
-            assertThat(failed.isOver()).isFalse();
-
+            // The fault that was asked for first has precedence.
+            chaos.failCommit();
             insert(connection, 4);
             assertThat(state(connection::commit)).isEqualTo("08006");
         }
         try (Connection connection = transaction(db.url(), 5)) {
             assertThat(state(connection::commit)).isEqualTo("40001");
         }
-        assertThat(keys(sql)).containsExactly(1L, 3L, 4L);
+        assertThat(keys(sql)).containsExactly(1L, 4L);
+    }
+
+    @BiplaneTest(seeds = 1)
+    void auto_commits_and_releases(Database db, Sql sql, Chaos chaos) throws SQLException {
+        sql.execute("CREATE TABLE t (k INT8 PRIMARY KEY)");
+        for (String mode : List.of("extended", "simple")) {
+            String url = db.url() + "&preferQueryMode=" + mode;
+            try (Connection connection = DriverManager.getConnection(url)) {
+                // Often enough for the driver to prepare the statement on the server.
+                for (int i = 0; i < 7; i++) {
+                    chaos.failCommit();
+                    assertThat(state(() -> insert(connection, 1))).isEqualTo("40001");
+                }
+                insert(connection, 2);
+
+                Fault failed = chaos.failCommit();
+                assertThat(state(() -> insert(connection, 2))).isEqualTo("23505");
+                assertThat(failed.isOver()).isFalse();
+                assertThat(state(() -> execute(
+                                connection,
+                                "DELETE FROM t; INSERT INTO t VALUES (3) RETURNING k -- both")))
+                        .isEqualTo("40001");
+
+                chaos.loseCommitReply();
+                assertThat(state(() -> insert(connection, 4))).isEqualTo("08006");
+            }
+            chaos.dropConnection();
+            try (Connection connection = DriverManager.getConnection(url)) {
+                assertThat(state(() -> insert(connection, 5))).isEqualTo("08006");
+            }
+            String release = "RELEASE SAVEPOINT cockroach_restart";
+            try (Connection connection = DriverManager.getConnection(url)) {
+                connection.setAutoCommit(false);
+                chaos.failCommit();
+                chaos.loseCommitReply();
+                execute(connection, "SAVEPOINT cockroach_restart");
+                insert(connection, 6);
+                assertThat(state(() -> execute(connection, release))).isEqualTo("40001");
+                execute(connection, "ROLLBACK TO SAVEPOINT cockroach_restart");
+                insert(connection, 7);
+                assertThat(state(() -> execute(connection, release))).isEqualTo("08006");
+            }
+            assertThat(keys(sql)).containsExactly(2L, 4L, 7L);
+            sql.execute("DELETE FROM t");
+        }
+    }
+
+    @BiplaneTest(seeds = 1)
+    void what_writes_nothing_is_spared(Database db, Sql sql, Chaos chaos) throws SQLException {
+        sql.execute("CREATE TABLE t (k INT8 PRIMARY KEY)");
+        sql.execute("INSERT INTO t VALUES (1)");
+        try (Connection connection = DriverManager.getConnection(db.url())) {
+            Fault dropped = chaos.dropConnection();
+            List<Fault> faults = List.of(chaos.failCommit(), chaos.loseCommitReply());
+            execute(connection, "SELECT * FROM t");
+            connection.setAutoCommit(false);
+            execute(connection, "SELECT * FROM t");
+            execute(connection, "/* locks */ SELECT * FROM t FOR UPDATE");
+            connection.commit();
+            assertThat(dropped.isOver()).isFalse();
+            dropped.heal();
+
+            execute(connection, "DELETE FROM t WHERE k = 9");
+            var savepoint = connection.setSavepoint();
+            insert(connection, 2);
+            connection.rollback(savepoint);
+            connection.commit();
+            connection.setAutoCommit(true);
+            execute(connection, "DELETE FROM t WHERE k = 9");
+            execute(connection, "INSERT INTO t VALUES (1) ON CONFLICT DO NOTHING");
+            assertThat(faults).noneMatch(Fault::isOver);
+
+            String move = "WITH gone AS (DELETE FROM t RETURNING k) SELECT * FROM gone";
+            assertThat(state(() -> execute(connection, move))).isEqualTo("40001");
+            assertThat(state(() -> execute(connection, "BEGIN; UPDATE t SET k = 3; COMMIT")))
+                    .isEqualTo("08006");
+        }
+        assertThat(keys(sql)).containsExactly(3L);
+        chaos.dropConnection();
+        try (Connection connection = transaction(db.url(), 4)) {
+            assertThat(state(connection::commit)).isEqualTo("08006");
+        }
+    }
+
+    @BiplaneTest(seeds = 1)
+    void faults_are_aimed_at_a_table(Database db, Sql sql, Chaos chaos) throws SQLException {
+        sql.execute("CREATE TABLE t (k INT8 PRIMARY KEY)");
+        sql.execute("CREATE TABLE orders (k INT8 PRIMARY KEY)");
+        chaos.failCommit("main.orders");
+        chaos.loseCommitReply("ORDERS");
+        try (Connection connection = transaction(db.url(), 1)) {
+            execute(connection, "INSERT INTO t SELECT k FROM orders");
+            connection.commit();
+            execute(connection, "UPSERT INTO public.\"orders\" VALUES (1)");
+            insert(connection, 2);
+            assertThat(state(connection::commit)).isEqualTo("40001");
+            connection.setAutoCommit(true);
+            insert(connection, 3);
+            assertThat(state(() -> execute(connection, "INSERT INTO orders VALUES (2)")))
+                    .isEqualTo("08006");
+        }
+        chaos.dropConnection("orders");
+        try (Connection connection = transaction(db.url(), 4)) {
+            insert(connection, 5);
+            assertThat(state(() -> execute(connection, "DELETE FROM orders"))).isEqualTo("08006");
+        }
+        assertThat(keys(sql)).containsExactly(1L, 3L);
+        assertThat(sql.query("SELECT k FROM orders")).containsExactly(List.of(2L));
     }
 
     @BiplaneTest(seeds = 1)

@@ -270,7 +270,7 @@ final class Trial {
         boolean isOwed = scenario.omitted().steps().isEmpty() || plan.scenario().onlySwarmOmits();
         for (StepOutcome step : result.findings().steps()) {
             boolean hasFired = step.ending() != StepOutcome.Ending.NEVER_FIRED;
-            if (!step.isDrawn() && (hasFired || isOwed)) {
+            if (!step.isDrawn() && !TestTrace.isRandom(step.step()) && (hasFired || isOwed)) {
                 claims.add("step " + step.group() + " fired" + with, hasFired);
             }
         }
@@ -284,7 +284,7 @@ final class Trial {
                             check.outcome() != Outcome.UNKNOWN));
         }
         trace.begun().stream()
-                .filter(step -> step.verb().facts().fault())
+                .filter(step -> step.verb().facts().fault() && !TestTrace.isRandom(step.id()))
                 .forEach(step -> claims.add(
                         "the test's " + step.verb().name() + " took effect" + with,
                         tookEffect(step.id(), result)));

@@ -42,7 +42,7 @@ class ApplicationFaultsTest {
     void each_fault_has_its_effect() {
         Launched launched = Launched.run(WeakMoments.class, folder);
         assertThat(launched.messages()).isEmpty();
-        assertThat(launched.lines()).hasSize(4);
+        assertThat(launched.lines()).hasSize(7);
     }
 
     @Test
@@ -80,6 +80,8 @@ class ApplicationFaultsTest {
                 .contains(
                         "vacuous",
                         "lose_commit_reply took effect",
+                        "fail_commit met a transaction that writes to 'ordres'",
+                        "chaos.random() injected a fault",
                         "drain_under_idle_connection took effect");
     }
 

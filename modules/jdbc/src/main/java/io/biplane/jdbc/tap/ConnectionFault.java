@@ -1,39 +1,56 @@
 package io.biplane.jdbc.tap;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** A fault that waits for a statement inside a transaction, on any connection. */
+/** A fault that waits for a transaction that writes, on any connection. */
 public final class ConnectionFault {
     private final Kind kind;
+    private final Predicate<Write> aim;
     private final Consumer<ConnectionLog> listener;
     private int skips;
     private boolean isWithdrawn;
+    private boolean isUnderWay;
 
-    /** What happens, and to which statements. */
+    /** What happens, and when. */
     public enum Kind {
-        /** A COMMIT succeeds, and the connection is reset before its reply. */
+        /** A commit succeeds, and the connection is reset before its reply. */
         LOSE_COMMIT_REPLY,
-        /** A COMMIT rolls back, and is answered with 40001. */
+        /** A commit rolls back, and is answered with 40001. */
         FAIL_COMMIT,
         /** The connection is reset before the server gets a statement other than ROLLBACK. */
-        DROP_CONNECTION
+        DROP_CONNECTION,
+        /** A commit is about to be sent. Only the listener acts. */
+        BEFORE_COMMIT
     }
 
     /**
      * Creates a fault for {@link Taps#arm}.
      *
-     * @param skips how many suitable statements pass first
+     * @param aim which writes suit it; must have no side effects
+     * @param skips how many of those pass first
      * @param listener is notified of the connection when the fault strikes
      */
-    public ConnectionFault(Kind kind, int skips, Consumer<ConnectionLog> listener) {
+    public ConnectionFault(
+            Kind kind, Predicate<Write> aim, int skips, Consumer<ConnectionLog> listener) {
         this.kind = kind;
+        this.aim = aim;
         this.skips = skips;
         this.listener = listener;
     }
 
-    /** Keeps it from striking. */
+    /** Keeps it from striking, unless it {@link #isUnderWay}. */
     public void withdraw() {
         isWithdrawn = true;
+    }
+
+    /** Whether it has changed a request, and strikes if the reply shows that the request wrote. */
+    public boolean isUnderWay() {
+        return isUnderWay;
+    }
+
+    void setUnderWay(boolean isOn) {
+        isUnderWay = isOn;
     }
 
     boolean isWithdrawn() {
@@ -44,17 +61,18 @@ public final class ConnectionFault {
         return kind;
     }
 
-    /** Counts a statement, and returns whether the fault is due at it. */
-    boolean meets(boolean isCommit) {
-        if (!isCommit && kind != Kind.DROP_CONNECTION) {
-            return false;
+    boolean isDue(Write write) {
+        return skips == 0 && aim.test(write);
+    }
+
+    void count(Write write) {
+        if (skips > 0 && aim.test(write)) {
+            skips--;
         }
-        boolean isDue = skips == 0;
-        skips = Math.max(0, skips - 1);
-        return isDue;
     }
 
     void strike(ConnectionLog connection) {
+        isUnderWay = false;
         listener.accept(connection);
     }
 }

@@ -25,10 +25,8 @@ import java.util.TreeMap;
  */
 final class Exchange {
     static final int COMMAND_COMPLETE = 'C';
+    static final int ERROR = 'E';
     static final int READY_FOR_QUERY = 'Z';
-
-    /** A message's type and length. */
-    private static final int HEADER_BYTES = 5;
 
     /** A startup packet begins with this major version; requests for TLS or a cancel do not. */
     private static final int PROTOCOL_MAJOR = 3;
@@ -39,16 +37,28 @@ final class Exchange {
     private final Map<String, StatementText> prepared = new TreeMap<>();
     private final Map<String, StatementText> portals = new TreeMap<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
+    private final TransactionWrites writes = new TransactionWrites();
 
     private boolean hasStarted;
 
     /** Whether the client has sent something that the server rejects too. */
     private boolean isLost;
 
-    /** Whether a transaction is open that has neither failed nor committed. */
-    private boolean isInTransaction;
+    /** Of the last ReadyForQuery: I if idle, T in a transaction, E in a failed one. */
+    private int status = 'I';
 
-    private boolean isReleased;
+    /** Whether the client's last message has ended a request. */
+    private boolean isRequestWhole;
+
+    /** The statement that has completed last, until ReadyForQuery. */
+    private @Nullable LoggedStatement last;
+
+    /** The last statement of the last request, if that has committed writes. */
+    private @Nullable LoggedStatement committing;
+
+    /** How many statements of the first pending request have completed. */
+    private int completedCount;
+
     private @Nullable StatementText lastParsed;
 
     /** The size of the last Execute or Query, and of the messages after it. */
@@ -66,36 +76,64 @@ final class Exchange {
         this.log = log;
     }
 
-    boolean isBetweenStatements() {
-        return isInTransaction && pending.isEmpty() && !isLost;
-    }
-
-    /** Whether the statement under way is anything but a ROLLBACK. */
-    boolean continuesTransaction() {
-        LoggedStatement first = first();
-        return first != null && !first.text().isRollback();
-    }
-
-    /**
-     * If a COMMIT alone is under way, the size of its Query, or of its Execute and Sync; else 0.
-     */
-    int commitBytes() {
-        LoggedStatement first = first();
-        if (first == null || !first.text().isCommit()) {
-            return 0;
-        }
-        boolean isAlone = pending.getFirst().endsBatch()
-                ? pending.size() == 1
-                : pending.size() == 2 && pending.getLast().statement() == null;
-        return isAlone ? tailBytes : 0;
+    /** Whether the open transaction, or the request that is being answered, has written. */
+    boolean hasWritten() {
+        return writes.hasWritten();
     }
 
     private @Nullable LoggedStatement first() {
         return pending.isEmpty() ? null : pending.getFirst().statement();
     }
 
-    /** Takes the client's next bytes. */
-    void sent(byte[] bytes) {
+    /**
+     * Takes the client's next bytes.
+     *
+     * @return the request that they begin or complete, if a fault may strike it
+     */
+    Optional<Request> sent(byte[] bytes) {
+        boolean continuesTransaction = status == 'T' && pending.isEmpty();
+        isRequestWhole = false;
+        decode(bytes);
+        boolean isAlone = isRequestWhole
+                && requests.waiting().length == 0
+                && pending.stream().filter(Pending::endsBatch).limit(2).count() == 1;
+        if (isLost || !continuesTransaction && !(isAlone && status == 'I')) {
+            return Optional.empty();
+        }
+        List<Effect> effects = pending.stream()
+                .map(Pending::statement)
+                .filter(Objects::nonNull)
+                .flatMap(statement -> statement.text().effects().stream())
+                .map(writes::resolved)
+                .toList();
+        List<String> tables = writes.after(effects);
+        if (tables.isEmpty() || effects.isEmpty() || effects.getFirst() == Effect.Plain.ROLLBACK) {
+            return Optional.empty();
+        }
+        Request.Ending ending = isAlone ? ending(effects) : Request.Ending.NONE;
+        return ending == Request.Ending.NONE && !continuesTransaction
+                ? Optional.empty()
+                : Optional.of(new Request(
+                        ending, tables, tailBytes, pending.getLast().statement() != null));
+    }
+
+    private Request.Ending ending(List<Effect> effects) {
+        boolean isCommit = effects.getLast() == Effect.Plain.COMMIT;
+        if (isCommit || effects.getLast() instanceof Effect.Savepoint point && point.commits()) {
+            return effects.size() > 1
+                    ? Request.Ending.OTHER
+                    : isCommit ? Request.Ending.COMMIT : Request.Ending.RELEASE;
+        }
+        if (status != 'I' || effects.contains(Effect.Plain.BEGIN)) {
+            return Request.Ending.NONE;
+        }
+        return effects.stream()
+                        .allMatch(one -> one == Effect.Plain.READ || one instanceof Effect.Change)
+                ? Request.Ending.AUTO_COMMIT
+                : Request.Ending.OTHER;
+    }
+
+    private void decode(byte[] bytes) {
         if (isLost) {
             return;
         }
@@ -119,7 +157,8 @@ final class Exchange {
     }
 
     private void sent(Frame frame) {
-        tailBytes += HEADER_BYTES + frame.content().length;
+        isRequestWhole = frame.type() == 'Q' || frame.type() == 'S';
+        tailBytes += Request.HEADER_BYTES + frame.content().length;
         FrontendMessage message;
         try {
             message = FrontendDecoder.decode(frame.type(), frame.content());
@@ -152,7 +191,7 @@ final class Exchange {
     }
 
     private void execute(StatementText text, Frame frame, boolean endsBatch) {
-        tailBytes = HEADER_BYTES + frame.content().length;
+        tailBytes = Request.HEADER_BYTES + frame.content().length;
         lastParsed = null;
         pending.add(new Pending(log.add(text), endsBatch));
     }
@@ -176,31 +215,44 @@ final class Exchange {
         return replies.waiting();
     }
 
-    void received(Frame frame) {
+    /**
+     * Takes the server's next message.
+     *
+     * @return the tables to which a request that ends with this message has committed writes
+     */
+    List<String> received(Frame frame) {
         if (frame.isTooLong()) {
-            return;
+            return List.of();
         }
         MessageBody body = new MessageBody(frame.content());
         switch (frame.type()) {
             case COMMAND_COMPLETE -> completed(body.text());
             case 'I' -> completed("ok");
             case 's' -> completed("more rows follow");
-            case 'E' -> failed(body);
+            case ERROR -> failed(body);
             case 'K' -> log.connected(new CancelKey(body.i32(), 0).node());
-            case READY_FOR_QUERY -> ready(body.u8());
+            case READY_FOR_QUERY -> {
+                return ready(body.u8());
+            }
             default -> {
                 // Rows, descriptions and notices end no statement.
             }
         }
+        return List.of();
     }
 
-    private void completed(String result) {
+    private void completed(String tag) {
         LoggedStatement first = first();
         if (first != null) {
-            log.end(first, result);
-            isReleased |= first.text().releasesRestart() && result.equals("RELEASE");
+            log.end(first, tag);
+            last = first;
+            List<Effect> effects = first.text().effects();
+            if (completedCount < effects.size()) {
+                writes.completed(effects.get(completedCount++), tag);
+            }
             if (!pending.getFirst().endsBatch()) {
                 pending.remove();
+                completedCount = 0;
             }
         }
     }
@@ -218,7 +270,12 @@ final class Exchange {
 
     /** Logs an error, which may also be of a login, a Parse alone, or an idle connection. */
     void failed(String code, String message) {
+        writes.failed();
         LoggedStatement statement = first();
+        if (statement == null && !pending.isEmpty() && lastParsed == null) {
+            // The commit at a Sync has failed.
+            statement = last;
+        }
         if (statement == null) {
             statement = log.add(
                     lastParsed == null || pending.isEmpty() ? StatementText.NONE : lastParsed);
@@ -232,14 +289,18 @@ final class Exchange {
         log.skip(batch, statement);
     }
 
-    private void ready(int status) {
+    private List<String> ready(int next) {
         pending.poll();
-        isReleased &= status != 'I';
-        isInTransaction = status == 'T' && !isReleased;
+        completedCount = 0;
+        status = next;
         if (status == 'I' && pending.isEmpty()) {
             portals.clear();
             log.becameIdle();
         }
+        List<String> committed = writes.ready(status == 'I');
+        committing = committed.isEmpty() ? null : last;
+        last = null;
+        return committed;
     }
 
     /** A read or write has failed. A reply may still come, as after a timeout. */
@@ -250,9 +311,20 @@ final class Exchange {
         }
     }
 
-    /** A fault has ended the connection. */
-    void broke(String result) {
-        completed(result);
+    /** A fault has ended the connection instead of sending a request. */
+    void dropped() {
+        broke(first(), "connection reset before the server got it");
+    }
+
+    /** A fault has ended the connection instead of passing on the reply to a commit. */
+    void lostReply() {
+        broke(committing, "committed; connection reset before the reply");
+    }
+
+    private void broke(@Nullable LoggedStatement statement, String result) {
+        if (statement != null) {
+            log.end(statement, result);
+        }
         pending.clear();
         isLost = true;
     }

@@ -17,8 +17,14 @@ import java.util.regex.Pattern;
  *
  * @param oids the types that the client declared for the first parameters
  * @param isSensitive whether its values may be secrets
+ * @param effects of each statement; only a simple query has several
  */
-record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<String> parameters) {
+record StatementText(
+        String sql,
+        List<Integer> oids,
+        boolean isSensitive,
+        List<Effect> effects,
+        List<String> parameters) {
     static final StatementText UNKNOWN = of("(unreadable statement)", List.of());
     static final StatementText NONE = of("(no statement)", List.of());
 
@@ -28,12 +34,8 @@ record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<S
     private static final int MESSAGE_CHARS = 110;
     private static final int PARAMETERS_MAX = 8;
 
-    /** The patterns, in a class of their own because the constants above need them. */
+    /** In a class of its own because the constants above need it. */
     private static final class Syntax {
-        static final String BLOCK = "( TRANSACTION| WORK)? ?;?";
-        static final Pattern COMMIT = Pattern.compile("(?i)(COMMIT|END)" + BLOCK);
-        static final Pattern ROLLBACK = Pattern.compile("(?i)(ROLLBACK|ABORT)" + BLOCK);
-        static final Pattern RELEASE = Pattern.compile("(?i)\\bRELEASE .*cockroach_restart");
         static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}]+");
     }
 
@@ -43,6 +45,7 @@ record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<S
                 shown.isEmpty() ? "(empty query)" : shown,
                 List.copyOf(oids.subList(0, Math.min(oids.size(), PARAMETERS_MAX))),
                 Secrets.isSensitive(sql),
+                Effect.of(sql),
                 List.of());
     }
 
@@ -57,7 +60,7 @@ record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<S
         if (bind.values().size() > PARAMETERS_MAX) {
             values.add("…");
         }
-        return new StatementText(sql, oids, isSensitive, values);
+        return new StatementText(sql, oids, isSensitive, effects, values);
     }
 
     private String value(FrontendMessage.Bind bind, int index, byte[] bytes) {
@@ -99,19 +102,6 @@ record StatementText(String sql, List<Integer> oids, boolean isSensitive, List<S
         return line.codePointCount(0, line.length()) <= chars
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, chars - 1)) + "…";
-    }
-
-    boolean isCommit() {
-        return Syntax.COMMIT.matcher(sql).matches();
-    }
-
-    boolean isRollback() {
-        return Syntax.ROLLBACK.matcher(sql).matches();
-    }
-
-    /** Whether it commits the transaction ahead of the client's COMMIT. */
-    boolean releasesRestart() {
-        return Syntax.RELEASE.matcher(sql).find();
     }
 
     @Override

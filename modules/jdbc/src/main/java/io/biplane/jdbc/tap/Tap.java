@@ -3,20 +3,21 @@ package io.biplane.jdbc.tap;
 import io.biplane.jdbc.tap.ConnectionFault.Kind;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.pgwire.message.ClientStream.Frame;
-import io.biplane.sqlserver.pgwire.message.MessageBody;
 import io.biplane.sqlserver.pgwire.message.ServerStream;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Stands between the driver and one connection. Bytes pass unchanged, except at a fault.
  *
- * <p>To fail a COMMIT, it sends ROLLBACK in its place and turns the reply into an error. The server
- * thus releases the transaction's locks and intents as it does after a real 40001.
+ * <p>To fail a commit, it changes the request so that the server rolls back, and turns the reply
+ * into 40001. The server thus releases the transaction's locks and intents as after a real 40001.
  */
 public final class Tap {
     private static final SqlError INJECTED = SqlError.restart("injected by Chaos.failCommit")
@@ -32,8 +33,10 @@ public final class Tap {
     /** The server's messages, as the fault has left them, that the client has not read. */
     private final ServerStream edited = new ServerStream();
 
-    /** The fault at the COMMIT that is under way. */
-    private @Nullable ConnectionFault atCommit;
+    /** The request whose commit a fault has changed, until its ReadyForQuery. */
+    private @Nullable Failing failing;
+
+    private record Failing(ConnectionFault fault, Request.Ending ending) {}
 
     Tap(Taps taps, ConnectionLog log, Wire wire) {
         this.taps = taps;
@@ -45,19 +48,9 @@ public final class Tap {
     /** Takes the client's bytes. */
     public void write(byte[] source, int offset, int length) throws IOException {
         byte[] bytes = Arrays.copyOfRange(source, offset, offset + length);
-        boolean wasBetweenStatements = exchange.isBetweenStatements();
-        exchange.sent(bytes);
-        if (wasBetweenStatements && exchange.continuesTransaction()) {
-            int commitBytes = exchange.commitBytes();
-            ConnectionFault fault = taps.takeDue(commitBytes > 0 && commitBytes <= length);
-            if (fault != null && fault.kind() == Kind.DROP_CONNECTION) {
-                throw reset(fault, "connection reset before the server got it");
-            }
-            atCommit = fault;
-            if (fault != null && fault.kind() == Kind.FAIL_COMMIT) {
-                bytes = withRollback(Arrays.copyOf(bytes, length - commitBytes));
-                fault.strike(log);
-            }
+        Request request = exchange.sent(bytes).orElse(null);
+        if (request != null) {
+            bytes = struck(request, bytes);
         }
         try {
             wire.write(bytes, 0, bytes.length);
@@ -67,17 +60,34 @@ public final class Tap {
         }
     }
 
-    /** A simple query may follow Parse and Bind, and is answered like an Execute and a Sync. */
-    private static byte[] withRollback(byte[] before) {
-        ServerStream request = new ServerStream().raw(before);
-        request.begin('Q').text("ROLLBACK").end();
-        return request.take(Integer.MAX_VALUE);
+    /** The bytes to send, after the fault that is due at a request has struck. */
+    private byte[] struck(Request request, byte[] bytes) throws SocketException {
+        ConnectionFault fault = taps.takeBefore(
+                new Write(log, request.tables(), request.ending() != Request.Ending.NONE),
+                request.canFail(bytes.length));
+        if (fault == null) {
+            return bytes;
+        }
+        if (fault.kind() == Kind.DROP_CONNECTION) {
+            exchange.dropped();
+            throw reset(fault);
+        }
+        if (request.ending() == Request.Ending.AUTO_COMMIT && fault.kind() == Kind.FAIL_COMMIT) {
+            fault.setUnderWay(true);
+        } else {
+            fault.strike(log);
+        }
+        if (fault.kind() == Kind.BEFORE_COMMIT) {
+            return bytes;
+        }
+        failing = new Failing(fault, request.ending());
+        return request.failing(bytes);
     }
 
     /** Reads as {@link Wire#read} does. */
     public int read(byte[] target, int offset, int length) throws IOException {
         while (edited.isEmpty()) {
-            boolean isEditing = atCommit != null;
+            boolean isEditing = failing != null;
             int count = readWire(target, offset, length);
             if (count < 0) {
                 exchange.interrupted("closed by the server");
@@ -88,13 +98,13 @@ public final class Tap {
                 if (isEditing) {
                     edit(frame);
                 } else {
-                    exchange.received(frame);
+                    pass(frame);
                 }
             }
             if (!isEditing) {
                 return count;
             }
-            if (atCommit == null) {
+            if (failing == null) {
                 edited.raw(exchange.partialReply());
             }
         }
@@ -112,37 +122,72 @@ public final class Tap {
         }
     }
 
+    private void pass(Frame frame) throws SocketException {
+        List<String> tables = exchange.received(frame);
+        if (tables.isEmpty()) {
+            return;
+        }
+        Write write = new Write(log, tables, true);
+        ConnectionFault fault = taps.takeAfter(write);
+        try {
+            if (fault != null) {
+                exchange.lostReply();
+                throw reset(fault);
+            }
+        } finally {
+            taps.committed(write);
+        }
+    }
+
     private void edit(Frame frame) throws SocketException {
-        ConnectionFault fault = atCommit;
-        if (fault != null && frame.type() == Exchange.COMMAND_COMPLETE) {
-            if (fault.kind() == Kind.FAIL_COMMIT) {
+        Failing now = failing;
+        if (now != null && isInPlaceOfCommit(frame, now.ending())) {
+            // A statement that has changed no row loses nothing by its rollback.
+            if (!now.fault().isUnderWay() || exchange.hasWritten()) {
                 edited.report(ServerStream.Severity.ERROR, INJECTED);
                 exchange.failed(INJECTED.code(), "injected");
-                return;
+                strikeIfUnderWay(now.fault());
             }
-            if (!fault.isWithdrawn() && new MessageBody(frame.content()).text().equals("COMMIT")) {
-                atCommit = null;
-                throw reset(fault, "committed; connection reset before the reply");
-            }
+            return;
         }
-        exchange.received(frame);
+        pass(frame);
         edited.begin((char) frame.type()).raw(frame.content()).end();
+        if (now != null && isError(frame, "\0C" + INJECTED.code() + "\0")) {
+            // The server would have retried the unchanged request by itself.
+            strikeIfUnderWay(now.fault());
+        }
         if (frame.type() == Exchange.READY_FOR_QUERY) {
-            endCommit();
+            endFailing();
         }
     }
 
-    /** A reply can be lost only if its COMMIT succeeds, so the fault waits for the next one. */
-    private void endCommit() {
-        if (atCommit != null && atCommit.kind() == Kind.LOSE_COMMIT_REPLY) {
-            taps.arm(atCommit);
-        }
-        atCommit = null;
+    private static boolean isInPlaceOfCommit(Frame frame, Request.Ending ending) {
+        return ending == Request.Ending.COMMIT
+                ? frame.type() == Exchange.COMMAND_COMPLETE
+                : isError(frame, Request.MISSING);
     }
 
-    private SocketException reset(ConnectionFault fault, String result) {
+    private static boolean isError(Frame frame, String part) {
+        return frame.type() == Exchange.ERROR
+                && new String(frame.content(), StandardCharsets.UTF_8).contains(part);
+    }
+
+    private void strikeIfUnderWay(ConnectionFault fault) {
+        if (fault.isUnderWay()) {
+            fault.strike(log);
+        }
+    }
+
+    /** If the request has failed by itself or written nothing, the fault waits for the next. */
+    private void endFailing() {
+        if (failing != null && failing.fault().isUnderWay()) {
+            taps.putBack(failing.fault());
+        }
+        failing = null;
+    }
+
+    private SocketException reset(ConnectionFault fault) {
         edited.take(Integer.MAX_VALUE);
-        exchange.broke(result);
         wire.reset();
         taps.closed(log);
         fault.strike(log);
@@ -151,7 +196,7 @@ public final class Tap {
 
     /** The client has closed its socket. */
     public void close() {
-        endCommit();
+        endFailing();
         taps.closed(log);
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.jdbc.tap;
 
+import io.biplane.jdbc.tap.ConnectionFault.Kind;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
@@ -9,7 +11,10 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The logs of one run's connections, and the faults that wait for their statements. */
@@ -21,6 +26,8 @@ public final class Taps {
     private final Set<ConnectionLog> open = new LinkedHashSet<>();
     private final Deque<ConnectionLog> closed = new ArrayDeque<>();
     private final List<ConnectionFault> armed = new ArrayList<>();
+    private final List<Runnable> commitListeners = new ArrayList<>();
+    private final SortedSet<String> writtenTables = new TreeSet<>();
     private long connectionCount;
     private long commitCount;
 
@@ -47,7 +54,19 @@ public final class Taps {
         return connectionCount;
     }
 
-    /** How many transactions the application has tried to commit. */
+    /** Notifies a listener after each commit that has written, also if its reply is lost. */
+    public void onCommitted(Runnable listener) {
+        commitListeners.add(listener);
+    }
+
+    /** The tables to which the application has committed changes, in the order of their names. */
+    public List<String> writtenTables() {
+        return writtenTables.stream()
+                .filter(table -> !table.equals(Write.SCHEMA))
+                .toList();
+    }
+
+    /** How many of the application's commits have written and succeeded. */
     public long commitCount() {
         return commitCount;
     }
@@ -65,19 +84,50 @@ public final class Taps {
                 .toList();
     }
 
-    /** Counts a statement inside a transaction, and takes the fault that is due at it. */
+    /** Counts a request that is about to be sent, and takes the fault that is due at it. */
     @Nullable
-    ConnectionFault takeDue(boolean isCommit) {
-        commitCount += isCommit ? 1 : 0;
+    ConnectionFault takeBefore(Write write, boolean canFail) {
+        return take(write, kind -> switch (kind) {
+            case DROP_CONNECTION -> true;
+            case FAIL_COMMIT -> canFail;
+            case BEFORE_COMMIT -> write.isCommit();
+            case LOSE_COMMIT_REPLY -> false;
+        });
+    }
+
+    /** Counts the reply to a commit that has succeeded, and takes the fault that is due at it. */
+    @Nullable
+    ConnectionFault takeAfter(Write write) {
+        return take(write, kind -> kind == Kind.LOSE_COMMIT_REPLY);
+    }
+
+    private @Nullable ConnectionFault take(Write write, Predicate<Kind> suits) {
         armed.removeIf(ConnectionFault::isWithdrawn);
-        ConnectionFault due = null;
-        for (ConnectionFault fault : armed) {
-            if (fault.meets(isCommit) && due == null) {
-                due = fault;
-            }
-        }
+        // One that waits for this commit's reply keeps later ones from the commit.
+        ConnectionFault due = armed.stream()
+                .filter(fault -> suits.test(fault.kind())
+                        || write.isCommit() && fault.kind() == Kind.LOSE_COMMIT_REPLY)
+                .filter(fault -> fault.isDue(write))
+                .findFirst()
+                .filter(fault -> suits.test(fault.kind()))
+                .orElse(null);
         armed.remove(due);
+        armed.stream()
+                .filter(fault -> suits.test(fault.kind()))
+                .forEach(fault -> fault.count(write));
         return due;
+    }
+
+    /** A fault that was taken has not struck, and keeps its precedence. */
+    void putBack(ConnectionFault fault) {
+        fault.setUnderWay(false);
+        armed.addFirst(fault);
+    }
+
+    void committed(Write write) {
+        commitCount++;
+        writtenTables.addAll(write.tables());
+        commitListeners.forEach(Runnable::run);
     }
 
     void closed(ConnectionLog log) {

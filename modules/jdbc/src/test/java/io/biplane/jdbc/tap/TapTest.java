@@ -72,6 +72,11 @@ class TapTest {
         exchange(tap, status);
     }
 
+    private void beginAndWrite(Tap tap) throws IOException {
+        query(tap, "BEGIN", "BEGIN", 'T');
+        query(tap, "DELETE FROM t", "DELETE 1", 'T');
+    }
+
     private void execute(String sql, String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         requests.begin('P').text("").text(sql).i16(0).end();
@@ -166,11 +171,11 @@ class TapTest {
     @Test
     void a_failed_commit_is_a_rollback_at_the_server() throws IOException {
         Tap tap = connect(1);
-        taps.arm(new ConnectionFault(ConnectionFault.Kind.FAIL_COMMIT, 1, struck::add));
-        query(tap, "BEGIN", "BEGIN", 'T');
+        taps.arm(new ConnectionFault(ConnectionFault.Kind.FAIL_COMMIT, _ -> true, 1, struck::add));
+        beginAndWrite(tap);
         query(tap, "COMMIT", "COMMIT", 'I');
         assertThat(struck).isEmpty();
-        query(tap, "BEGIN", "BEGIN", 'T');
+        beginAndWrite(tap);
         requests.begin('Q').text("COMMIT").end();
         replies.commandComplete("ROLLBACK");
         replies.begin('Z').u8('I').end();
@@ -185,16 +190,17 @@ class TapTest {
 
     @Test
     void a_reply_is_lost_only_after_its_commit_has_succeeded() throws IOException {
-        taps.arm(new ConnectionFault(ConnectionFault.Kind.LOSE_COMMIT_REPLY, 0, struck::add));
+        taps.arm(new ConnectionFault(
+                ConnectionFault.Kind.LOSE_COMMIT_REPLY, _ -> true, 0, struck::add));
         Tap dead = connect(1);
-        query(dead, "BEGIN", "BEGIN", 'T');
+        beginAndWrite(dead);
         requests.begin('Q').text("COMMIT").end();
         exchange(dead);
         dead.close();
         assertThat(struck).isEmpty();
 
         Tap tap = connect(2);
-        query(tap, "BEGIN", "BEGIN", 'T');
+        beginAndWrite(tap);
         assertThatThrownBy(() -> query(tap, "COMMIT", "COMMIT", 'I'))
                 .hasMessage("Connection reset");
         assertThat(isReset).isTrue();

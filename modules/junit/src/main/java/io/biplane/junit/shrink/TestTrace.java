@@ -21,6 +21,7 @@ public final class TestTrace {
     public static final long STEP_NANOS = 1_000L;
 
     private static final String FAULT = "fault-";
+    private static final String RANDOM = "random-";
 
     private final Part part;
     private final long untilNanos;
@@ -77,7 +78,17 @@ public final class TestTrace {
 
     /** Whether a step of a test may have that id. */
     static boolean isOfTest(String id) {
-        return id.matches(FAULT + "[1-9][0-9]*");
+        return id.matches(FAULT + "[1-9][0-9]*") || isRandom(id);
+    }
+
+    /** The id of a fault of {@code Chaos.random()}, by its place in the seed's plan. */
+    public static String randomStep(int number) {
+        return RANDOM + number;
+    }
+
+    /** Whether the seed chose the step of that id, so that it need not take effect. */
+    public static boolean isRandom(String id) {
+        return id.matches(RANDOM + "[1-9][0-9]*");
     }
 
     /**

@@ -4,16 +4,13 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.jdbc.tap.ConnectionFault;
 import io.biplane.jdbc.tap.ConnectionLog;
 import io.biplane.jdbc.tap.Taps;
+import io.biplane.jdbc.tap.Write;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.api.StepOutcome;
-import io.biplane.scenario.source.SourcePosition;
-import io.biplane.scenario.timeline.ApplicationFault;
-import io.biplane.scenario.timeline.StepTrigger;
-import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.cluster.SimNode;
 
@@ -22,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -41,7 +37,9 @@ final class ApplicationFaults {
     private final Turns turns;
     private final Taps taps;
     private final ConnectionReport report;
+    private final ConnectionSteps steps;
     private final List<Armed> armed = new ArrayList<>();
+    private @Nullable RandomFaults randomFaults;
 
     ApplicationFaults(
             RunningTest test,
@@ -54,6 +52,7 @@ final class ApplicationFaults {
         this.turns = turns;
         this.taps = taps;
         this.report = report;
+        this.steps = new ConnectionSteps(test, report);
     }
 
     /** Those of the calling thread's test, for a call of {@link Chaos} with this argument. */
@@ -70,23 +69,50 @@ final class ApplicationFaults {
         return application.faults();
     }
 
-    /** Arms a fault for one of the next {@code among} statements that suit it. */
-    Fault atStatement(ConnectionFault.Kind kind, int among) {
-        VerbFacts facts = new VerbFacts(
-                kind.name().toLowerCase(Locale.ROOT),
-                VerbFacts.Course.MOMENT,
-                true,
-                VerbFacts.Effect.NONE);
+    /**
+     * Arms a fault for one of the next {@code among} statements that suit it.
+     *
+     * @param table to which their transactions must write; empty for any
+     */
+    Fault atStatement(ConnectionFault.Kind kind, Optional<String> table, int among) {
+        Optional<String> name = table.map(Write::tableName);
+        if (name.filter(String::isEmpty).isPresent()) {
+            throw RunningTest.mistake(new TestMistake("'" + table.orElseThrow()
+                    + "' is not a table's name: write one such as \"orders\", or leave it out"));
+        }
+        VerbFacts facts = ConnectionSteps.factsOf(kind);
         return arm(facts, fault -> {
             int skips = fault.random.nextInt(among);
-            ConnectionFault waiting = new ConnectionFault(kind, skips, fault::struck);
-            fault.withdrawal = waiting::withdraw;
+            ConnectionFault waiting = new ConnectionFault(
+                    kind,
+                    write -> name.stream().allMatch(write.tables()::contains),
+                    skips,
+                    fault::struck);
+            fault.waiting = waiting;
+            fault.table = name;
             String unit = kind == ConnectionFault.Kind.DROP_CONNECTION ? "statement" : "commit";
             fault.awaited = among == 1
                     ? "the next " + unit
                     : unit + " " + (skips + 1) + " of the next " + among;
             taps.arm(waiting);
         });
+    }
+
+    /** Lets the seed choose faults from now on. */
+    Fault random() {
+        if (randomFaults == null) {
+            randomFaults = new RandomFaults(
+                    test, simulation.random("application.faults"), turns, taps, report, steps);
+        }
+        randomFaults.start();
+        return randomFaults;
+    }
+
+    /** Ends {@link #random}; the faults that it has begun go on. */
+    void stopRandom() {
+        if (randomFaults != null) {
+            randomFaults.stop();
+        }
     }
 
     /** Arms a drain for the first idle connection after fewer than {@code among} commits. */
@@ -131,16 +157,14 @@ final class ApplicationFaults {
 
     /** Withdraws the faults that have not struck. */
     void withdrawAll() {
-        armed.forEach(fault -> fault.withdraw("it was healed"));
+        stopRandom();
+        armed.forEach(Armed::withdraw);
     }
 
     /** Records the faults that never struck. Called after the application's threads have ended. */
     void end() {
-        armed.forEach(fault -> fault.withdraw("the test ended"));
-        if (!armed.isEmpty() && !test.hasCrashed()) {
-            // A step fires only when time passes.
-            test.simulate(() -> test.run().runUntil(test.nowNanos() + TestTrace.STEP_NANOS));
-        }
+        armed.forEach(fault -> fault.miss("the test ended"));
+        steps.end();
     }
 
     /** One fault, from the test's call on. */
@@ -152,7 +176,8 @@ final class ApplicationFaults {
         private final SimRandom random;
 
         private String awaited = "";
-        private Runnable withdrawal = () -> {};
+        private Optional<String> table = Optional.empty();
+        private @Nullable ConnectionFault waiting;
         private boolean isPending = true;
         private boolean isDrainStarting;
         private @Nullable Fault drain;
@@ -164,48 +189,51 @@ final class ApplicationFaults {
         }
 
         void struck(ConnectionLog connection) {
-            report.struck(id, connection);
-            record(true, report.nameOf(connection));
+            isPending = false;
+            claim(true);
+            steps.struck(id, facts, connection);
         }
 
         void drain(ConnectionLog connection) {
             SimNode node = report.nodeOf(connection).orElseThrow();
             isPending = false;
             isDrainStarting = true;
-            claimIdleConnection(true);
+            claim(true);
+            steps.expect();
             report.struckIdle(id, connection);
             // The seed chose the moment, so another fault or the test's end may cut it short.
             drain = RunChaos.inject(test, id, "drain: " + node.name(), StepOutcome.Ending.values());
             isDrainStarting = false;
         }
 
-        void withdraw(String event) {
+        void withdraw() {
+            if (waiting != null) {
+                waiting.withdraw();
+            }
+            if (waiting == null || !waiting.isUnderWay()) {
+                miss("it was healed");
+            }
+        }
+
+        void miss(String event) {
             if (isPending) {
-                withdrawal.run();
-                claimIdleConnection(false);
-                record(false, event + " before " + awaited);
-                test.run().excuse(id, StepOutcome.Ending.NO_EFFECT);
+                isPending = false;
+                claim(false);
+                String aim = table.map(name -> " that writes to " + name + "; tables written: "
+                                + taps.writtenTables())
+                        .orElse("");
+                steps.missed(id, facts, event + " before " + awaited + aim);
             }
         }
 
-        /** The other faults get such a claim as steps of the timeline. */
-        private void claimIdleConnection(boolean isFound) {
+        /** Adds to the claim that each verb of the timeline's faults gets. */
+        private void claim(boolean hasStruck) {
+            String fault = "the test's " + facts.word();
             if (facts.equals(DRAIN)) {
-                test.claims().add("the test's " + DRAIN.word() + " took effect", isFound);
+                test.claims().add(fault + " took effect", hasStruck);
             }
-        }
-
-        private void record(boolean hasStruck, String detail) {
-            isPending = false;
-            test.run()
-                    .begin(test.trace()
-                            .begins(new TimelineStep(
-                                    id,
-                                    id,
-                                    new StepTrigger.At(test.nowNanos()),
-                                    new ApplicationFault(facts, hasStruck, detail),
-                                    OptionalLong.empty(),
-                                    new SourcePosition("Chaos", 1, 1, ""))));
+            table.ifPresent(name -> test.claims()
+                    .add(fault + " met a transaction that writes to '" + name + "'", hasStruck));
         }
 
         @Override
@@ -215,7 +243,7 @@ final class ApplicationFaults {
 
         @Override
         public void heal() {
-            withdraw("it was healed");
+            withdraw();
             Waits.uninterruptibly("a drain to begin", () -> !isDrainStarting, Waits.FOREVER);
             if (drain != null) {
                 drain.heal();

@@ -55,10 +55,22 @@ public interface Chaos {
     }
 
     /**
-     * Lets a {@code COMMIT} of the application succeed, and resets its connection before the reply.
-     * pgjdbc throws 08006. If the chosen commit fails by itself, the next one is struck.
+     * Lets the seed choose faults for the rest of the test: lost replies to commits, commits that
+     * fail with 40001, dropped connections, and nodes that are killed, paused or stopped for up to
+     * three seconds. Each is a step of its own. At most two strike within ten virtual seconds, so
+     * that a transaction succeeds by its third attempt.
      *
-     * <p>This fault and the next three need a test that takes a {@code DataSource} or
+     * <p>It needs a test that takes a {@code DataSource} or {@link Database}, and transactions that
+     * write. The call returns at once. {@link Fault#heal} ends the faults.
+     */
+    Fault random();
+
+    /**
+     * Lets a commit of the application succeed, and resets its connection before the reply. pgjdbc
+     * throws 08006. A commit is a {@code COMMIT}, an auto-committed statement or {@code RELEASE
+     * SAVEPOINT cockroach_restart}. Those that fail or write nothing do not count.
+     *
+     * <p>This fault and the following ones need a test that takes a {@code DataSource} or
      * {@link Database}. The call returns at once, and the fault strikes while the application runs.
      * {@link Fault#heal} withdraws one that still waits.
      *
@@ -66,36 +78,60 @@ public interface Chaos {
      */
     Fault loseCommitReply(int among);
 
-    /** Loses the reply to the next {@code COMMIT} that succeeds. */
+    /** Loses the reply to the next commit that writes. */
     default Fault loseCommitReply() {
         return loseCommitReply(1);
     }
 
+    /** Like {@link #loseCommitReply(int)}, among the transactions that write to a table. */
+    Fault loseCommitReply(String table, int among);
+
+    /** Loses the reply to the next commit that writes to a table, such as {@code orders}. */
+    default Fault loseCommitReply(String table) {
+        return loseCommitReply(table, 1);
+    }
+
     /**
-     * Fails a {@code COMMIT} of the application with 40001. The transaction is rolled back, and the
-     * connection stays usable.
+     * Fails a commit that writes with 40001. Nothing is committed, and the connection stays usable.
      *
      * @param among the seed chooses one of this many coming commits, on any connection
      */
     Fault failCommit(int among);
 
-    /** Fails the next {@code COMMIT} with 40001. */
+    /** Fails the next commit that writes with 40001. */
     default Fault failCommit() {
         return failCommit(1);
     }
 
+    /** Like {@link #failCommit(int)}, among the transactions that write to a table. */
+    Fault failCommit(String table, int among);
+
+    /** Fails the next commit that writes to a table with 40001. */
+    default Fault failCommit(String table) {
+        return failCommit(table, 1);
+    }
+
     /**
-     * Resets a connection that is inside a transaction, before the server gets its next statement
-     * or its {@code COMMIT}. pgjdbc throws 08006, and the server rolls back.
+     * Resets the connection of a transaction that writes, before the server gets its next statement
+     * or its commit. pgjdbc throws 08006, and the server rolls back.
      *
-     * @param among the seed chooses one of this many coming statements inside transactions; a
-     *     transaction's first statement and its {@code ROLLBACK} do not count
+     * @param among the seed chooses one of this many coming statements. A transaction's statements
+     *     count from its first write on, but not the one that begins it, nor its {@code ROLLBACK}.
+     *     An auto-committed write counts.
      */
     Fault dropConnection(int among);
 
-    /** Resets the connection of the next statement inside a transaction. */
+    /** Resets the connection of the next statement of a transaction that writes. */
     default Fault dropConnection() {
         return dropConnection(1);
+    }
+
+    /** Like {@link #dropConnection(int)}, among the transactions that write to a table. */
+    Fault dropConnection(String table, int among);
+
+    /** Resets the connection of the next statement of a transaction that writes to a table. */
+    default Fault dropConnection(String table) {
+        return dropConnection(table, 1);
     }
 
     /**

@@ -69,19 +69,42 @@ final class RunChaos implements Chaos {
     @Override
     public Fault loseCommitReply(int among) {
         return ApplicationFaults.here("loseCommitReply", among)
-                .atStatement(ConnectionFault.Kind.LOSE_COMMIT_REPLY, among);
+                .atStatement(ConnectionFault.Kind.LOSE_COMMIT_REPLY, Optional.empty(), among);
+    }
+
+    @Override
+    public Fault loseCommitReply(String table, int among) {
+        return ApplicationFaults.here("loseCommitReply", among)
+                .atStatement(ConnectionFault.Kind.LOSE_COMMIT_REPLY, Optional.of(table), among);
     }
 
     @Override
     public Fault failCommit(int among) {
         return ApplicationFaults.here("failCommit", among)
-                .atStatement(ConnectionFault.Kind.FAIL_COMMIT, among);
+                .atStatement(ConnectionFault.Kind.FAIL_COMMIT, Optional.empty(), among);
+    }
+
+    @Override
+    public Fault failCommit(String table, int among) {
+        return ApplicationFaults.here("failCommit", among)
+                .atStatement(ConnectionFault.Kind.FAIL_COMMIT, Optional.of(table), among);
     }
 
     @Override
     public Fault dropConnection(int among) {
         return ApplicationFaults.here("dropConnection", among)
-                .atStatement(ConnectionFault.Kind.DROP_CONNECTION, among);
+                .atStatement(ConnectionFault.Kind.DROP_CONNECTION, Optional.empty(), among);
+    }
+
+    @Override
+    public Fault dropConnection(String table, int among) {
+        return ApplicationFaults.here("dropConnection", among)
+                .atStatement(ConnectionFault.Kind.DROP_CONNECTION, Optional.of(table), among);
+    }
+
+    @Override
+    public Fault random() {
+        return ApplicationFaults.here("random", 1).random();
     }
 
     @Override

@@ -20,6 +20,7 @@ final class RunSession implements Sql.Session {
     private final RunningTest test = RunningTest.here();
     private final Runnable finish = test.unfinished(
             "the test leaves a session open: write try (Sql.Session session = sql.session()) { … }");
+    private final Runnable endSql = test.beginSql();
     private @Nullable NodeSession session;
     private boolean isClosed;
 
@@ -76,6 +77,9 @@ final class RunSession implements Sql.Session {
     public void close() {
         if (!isClosed && session != null && RunningTest.here() == test) {
             session.close();
+        }
+        if (!isClosed) {
+            endSql.run();
         }
         isClosed = true;
         finish.run();

@@ -101,6 +101,15 @@ record RunSql(String virtualCluster) implements Sql {
     /** @param fixed the node of an open session; null to choose one */
     StatementResult run(String sql, SimNode fixed, Request request) {
         RunningTest test = RunningTest.here();
+        Runnable end = test.beginSql();
+        try {
+            return answer(test, sql, fixed, request);
+        } finally {
+            end.run();
+        }
+    }
+
+    private StatementResult answer(RunningTest test, String sql, SimNode fixed, Request request) {
         if (test.run().scenario().loads().stream().anyMatch(load -> Premises.mayRead(sql, load))) {
             test.trace().looksAtClients();
         }

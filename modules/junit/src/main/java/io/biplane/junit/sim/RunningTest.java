@@ -44,6 +44,9 @@ public final class RunningTest {
 
     private final RunClock.OpenTimes openTimes = new RunClock.OpenTimes();
 
+    /** How many calls and sessions of {@link Sql} are open. */
+    private int sqlUserCount;
+
     private boolean isApplication;
     private Optional<StepReader> reader = Optional.empty();
     /** What the simulation threw; the test may have caught it. */
@@ -232,6 +235,17 @@ public final class RunningTest {
             crash = Optional.of(thrown);
             throw thrown;
         }
+    }
+
+    /** Makes {@link #usesSql} true until what is returned has run, once. */
+    Runnable beginSql() {
+        sqlUserCount++;
+        return () -> sqlUserCount--;
+    }
+
+    /** Whether {@link Sql} depends on a node, which a random fault must then spare. */
+    boolean usesSql() {
+        return sqlUserCount > 0;
     }
 
     boolean hasCrashed() {
