@@ -11,14 +11,6 @@ public final class RaftInvariantViolation extends RuntimeException {
         super(message);
     }
 
-    /**
-     * For the end of a chain of {@code instanceof} that names each kind of a sealed type; the rules
-     * of the project hold it to that.
-     */
-    public static RaftInvariantViolation noCase(Object value) {
-        return new RaftInvariantViolation("no case for " + value);
-    }
-
     /** Throws with {@code message} unless {@code condition} holds; for texts that are constant. */
     public static void check(boolean condition, String message) {
         if (!condition) {

@@ -49,8 +49,7 @@ public final class Voters {
                 range,
                 range,
                 replicas.stream()
-                        .filter(replica -> replica.type() == ReplicaDescriptor.Type.VOTER
-                                || replica.type() == ReplicaDescriptor.Type.VOTER_OUTGOING)
+                        .filter(replica -> replica.type().votesInOld())
                         .map(replica -> cluster.nameOf(replica.node()))
                         .sorted()
                         .toList()));

@@ -20,15 +20,7 @@ import java.util.Optional;
  *     began in real time and are answered by {@link BatchReply.Uncertain}; equal to {@code readAt}
  *     when there is no doubt, and zero for a {@linkplain #isHistorical historical} read
  * @param requests in order; reads see the writes before them in the batch
- * @param deadline writes take effect below it, or are answered by
- *     {@link BatchReply.DeadlineExceeded}; {@link Timestamp#MAX} for none. Source: CockroachDB
- *     {@code EndTxnRequest.Deadline}
- * @param epoch the fencing token of a virtual cluster's write, or of a request that rewrites its
- *     history; see {@link KvRequest.Fence}
- * @param meta the transaction, if it holds locks or intents. The batch does not wait for those
- * @param locking with a strength, the batch needs {@code meta} and may hold only gets and scans
- * @param observed clock readings that narrow the uncertainty of a read on those nodes
- * @param isBackground whether it may wait for its tenant's other work on an overloaded node
+ * @param header its options
  */
 public record BatchRequest(
         TenantId tenant,
@@ -36,14 +28,8 @@ public record BatchRequest(
         Timestamp readAt,
         Timestamp uncertainTo,
         List<KvRequest> requests,
-        Timestamp deadline,
-        long epoch,
-        Optional<TxnMeta> meta,
-        Locking locking,
-        List<ObservedTimestamp> observed,
-        boolean isBackground) {
+        BatchHeader header) {
     public BatchRequest {
-        observed = List.copyOf(observed);
         requests = List.copyOf(requests);
         if (requests.isEmpty()) {
             throw new IllegalArgumentException("a batch needs a request");
@@ -54,174 +40,95 @@ public record BatchRequest(
                         "a paged request, or one about a range, must be alone in its batch");
             }
         }
-        if (locking.strength() != Locking.Strength.NONE
-                && (meta.isEmpty() || !requests.stream().allMatch(KvRequest::returnsRows))) {
+        if (header.locking().strength() != Locking.Strength.NONE
+                && (header.meta().isEmpty()
+                        || !requests.stream().allMatch(KvRequest::returnsRows))) {
             throw new IllegalArgumentException(
                     "a locking read needs a transaction, and can only get and scan");
         }
     }
 
-    /** A batch of normal priority. */
-    public BatchRequest(
-            TenantId tenant,
-            TxnId txn,
-            Timestamp readAt,
-            Timestamp uncertainTo,
-            List<KvRequest> requests,
-            Timestamp deadline,
-            long epoch,
-            Optional<TxnMeta> meta,
-            Locking locking,
-            List<ObservedTimestamp> observed) {
-        this(
-                tenant,
-                txn,
-                readAt,
-                uncertainTo,
-                requests,
-                deadline,
-                epoch,
-                meta,
-                locking,
-                observed,
-                false);
-    }
-
-    /** A batch without observed timestamps. */
-    public BatchRequest(
-            TenantId tenant,
-            TxnId txn,
-            Timestamp readAt,
-            Timestamp uncertainTo,
-            List<KvRequest> requests,
-            Timestamp deadline,
-            long epoch,
-            Optional<TxnMeta> meta,
-            Locking locking) {
-        this(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, locking, List.of());
-    }
-
-    /** A batch that takes no lock. */
-    public BatchRequest(
-            TenantId tenant,
-            TxnId txn,
-            Timestamp readAt,
-            Timestamp uncertainTo,
-            List<KvRequest> requests,
-            Timestamp deadline,
-            long epoch,
-            Optional<TxnMeta> meta) {
-        this(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, meta, Locking.NONE);
-    }
-
-    /** A batch of a transaction that holds nothing. */
-    public BatchRequest(
-            TenantId tenant,
-            TxnId txn,
-            Timestamp readAt,
-            Timestamp uncertainTo,
-            List<KvRequest> requests,
-            Timestamp deadline,
-            long epoch) {
-        this(tenant, txn, readAt, uncertainTo, requests, deadline, epoch, Optional.empty());
-    }
-
-    /** A batch of the first epoch. */
-    public BatchRequest(
-            TenantId tenant,
-            TxnId txn,
-            Timestamp readAt,
-            Timestamp uncertainTo,
-            List<KvRequest> requests,
-            Timestamp deadline) {
-        this(tenant, txn, readAt, uncertainTo, requests, deadline, 0);
-    }
-
-    /** A batch of the first epoch without a deadline. */
+    /** A batch with the default header. */
     public BatchRequest(
             TenantId tenant,
             TxnId txn,
             Timestamp readAt,
             Timestamp uncertainTo,
             List<KvRequest> requests) {
-        this(tenant, txn, readAt, uncertainTo, requests, Timestamp.MAX);
+        this(tenant, txn, readAt, uncertainTo, requests, BatchHeader.DEFAULT);
     }
 
-    public BatchRequest withEpoch(long token) {
-        return new BatchRequest(
-                tenant,
-                txn,
-                readAt,
-                uncertainTo,
-                requests,
-                deadline,
-                token,
-                meta,
-                locking,
-                observed,
-                isBackground);
+    public Timestamp deadline() {
+        return header.deadline();
     }
 
-    public BatchRequest withBackground(boolean mayWait) {
-        return mayWait == isBackground
+    public long epoch() {
+        return header.epoch();
+    }
+
+    public Optional<TxnMeta> meta() {
+        return header.meta();
+    }
+
+    public Locking locking() {
+        return header.locking();
+    }
+
+    public List<ObservedTimestamp> observed() {
+        return header.observed();
+    }
+
+    public boolean isBackground() {
+        return header.isBackground();
+    }
+
+    public BatchRequest withDeadline(Timestamp deadline) {
+        return with(
+                new BatchHeader(deadline, epoch(), meta(), locking(), observed(), isBackground()));
+    }
+
+    public BatchRequest withEpoch(long epoch) {
+        return with(
+                new BatchHeader(deadline(), epoch, meta(), locking(), observed(), isBackground()));
+    }
+
+    public BatchRequest withMeta(TxnMeta meta) {
+        return with(new BatchHeader(
+                deadline(), epoch(), Optional.of(meta), locking(), observed(), isBackground()));
+    }
+
+    public BatchRequest withLocking(Locking locking) {
+        return with(
+                new BatchHeader(deadline(), epoch(), meta(), locking, observed(), isBackground()));
+    }
+
+    public BatchRequest withObserved(List<ObservedTimestamp> observed) {
+        return with(
+                new BatchHeader(deadline(), epoch(), meta(), locking(), observed, isBackground()));
+    }
+
+    public BatchRequest withBackground(boolean isBackground) {
+        return isBackground == isBackground()
                 ? this
-                : new BatchRequest(
-                        tenant,
-                        txn,
-                        readAt,
-                        uncertainTo,
-                        requests,
-                        deadline,
-                        epoch,
-                        meta,
-                        locking,
-                        observed,
-                        mayWait);
+                : with(new BatchHeader(
+                        deadline(), epoch(), meta(), locking(), observed(), isBackground));
     }
 
-    public BatchRequest withMeta(TxnMeta holder) {
+    private BatchRequest with(BatchHeader next) {
+        return new BatchRequest(tenant, txn, readAt, uncertainTo, requests, next);
+    }
+
+    /**
+     * This read at a time that the router has chosen: without deadline, epoch or clock readings.
+     */
+    public BatchRequest readingAt(Timestamp at, Timestamp limit) {
         return new BatchRequest(
                 tenant,
                 txn,
-                readAt,
-                uncertainTo,
+                at,
+                limit,
                 requests,
-                deadline,
-                epoch,
-                Optional.of(holder),
-                locking,
-                observed,
-                isBackground);
-    }
-
-    public BatchRequest withLocking(Locking how) {
-        return new BatchRequest(
-                tenant,
-                txn,
-                readAt,
-                uncertainTo,
-                requests,
-                deadline,
-                epoch,
-                meta,
-                how,
-                observed,
-                isBackground);
-    }
-
-    public BatchRequest withObserved(List<ObservedTimestamp> readings) {
-        return new BatchRequest(
-                tenant,
-                txn,
-                readAt,
-                uncertainTo,
-                requests,
-                deadline,
-                epoch,
-                meta,
-                locking,
-                readings,
-                isBackground);
+                new BatchHeader(Timestamp.MAX, 0, meta(), locking(), List.of(), isBackground()));
     }
 
     /**
@@ -229,11 +136,11 @@ public record BatchRequest(
      * uncertain, because another node's clock has given them their timestamps.
      */
     public BatchRequest narrowedUnder(Lease lease) {
-        for (ObservedTimestamp reading : observed) {
+        for (ObservedTimestamp reading : observed()) {
             Timestamp limit = reading.at().max(lease.start()).max(readAt);
             if (reading.node().equals(lease.holder()) && uncertainTo.isAfter(limit)) {
-                return new BatchRequest(
-                        tenant, txn, readAt, limit, requests, deadline, epoch, meta, locking);
+                return new BatchRequest(tenant, txn, readAt, limit, requests, header)
+                        .withObserved(List.of());
             }
         }
         return this;
@@ -241,12 +148,12 @@ public record BatchRequest(
 
     /** Whether it locks the rows that it returns. */
     public boolean isLockingRead() {
-        return locking.strength() != Locking.Strength.NONE;
+        return locking().strength() != Locking.Strength.NONE;
     }
 
     /** Whether it is one range's part of a commit over ranges, staged at {@link #readAt}. */
     public boolean laysIntents() {
-        return meta.isPresent() && !readAt.isZero() && writes();
+        return meta().isPresent() && !readAt.isZero() && writes();
     }
 
     /** The keys whose values it writes, in order. */

@@ -10,8 +10,37 @@ import java.util.Optional;
 
 /** One operation of a batch. */
 public sealed interface KvRequest {
+    /** The keys the request touches. */
+    Span span();
+
+    /** How it is latched, admitted and authorized. */
+    RequestTraits traits();
+
+    /** Touches one key. */
+    sealed interface OfKey extends KvRequest {
+        Key key();
+
+@Override
+default Span span() {
+return Span.of(key());
+}
+}
+
+    /** Writes the value of one key. */
+    sealed interface RowWrite extends OfKey {
+@Override
+default RequestTraits traits() {
+return RequestTraits.ROW_WRITE;
+}
+}
+
     /** The newest value at the batch's read time. Answered by {@link KvResponse.Value}. */
-    record Get(Key key) implements KvRequest {}
+    record Get(Key key) implements OfKey {
+@Override
+public RequestTraits traits() {
+return RequestTraits.ROW_READ;
+}
+}
 
     /**
      * Live keys of a span in order. Answered by {@link KvResponse.Rows}.
@@ -19,35 +48,50 @@ public sealed interface KvRequest {
      * @param maxRows at most so many, at least 1
      * @param reverse from the highest key down
      */
-    record Scan(Span span, int maxRows, boolean reverse) implements KvRequest {}
+    record Scan(Span span, int maxRows, boolean reverse) implements KvRequest {
+@Override
+public RequestTraits traits() {
+return RequestTraits.ROW_READ;
+}
+}
 
     /** Writes a value. Answered by {@link KvResponse.Done}. */
-    record Put(Key key, byte[] value) implements KvRequest {}
+    record Put(Key key, byte[] value) implements RowWrite {}
 
     /** Removes a key (writes a tombstone). Answered by {@link KvResponse.Done}. */
-    record Delete(Key key) implements KvRequest {}
+    record Delete(Key key) implements RowWrite {}
 
     /** Writes a value where the key has none; otherwise {@link BatchReply.ConditionFailed}. */
-    record PutIfAbsent(Key key, byte[] value) implements KvRequest {}
+    record PutIfAbsent(Key key, byte[] value) implements RowWrite {}
 
     /** Writes a value if the key still has the expected one (empty array never equals absence). */
-    record ConditionalPut(Key key, byte[] expected, byte[] value) implements KvRequest {}
+    record ConditionalPut(Key key, byte[] expected, byte[] value) implements RowWrite {}
 
     /**
      * Checks that nobody else wrote in the span after {@code since}; otherwise
      * {@link BatchReply.RefreshFailed}. This is how an optimistic transaction's reads are validated
      * in the same atomic step as its writes.
      */
-    record Refresh(Span span, Timestamp since) implements KvRequest {}
+    record Refresh(Span span, Timestamp since) implements KvRequest {
+@Override
+public RequestTraits traits() {
+return RequestTraits.REFRESH;
+}
+}
 
     /**
-     * Changes a range rather than its rows. It is the only request of its batch, may be repeated
+     * Changes the range of its key rather than any rows. It is the only request of its batch, may be repeated
      * safely, and is answered by {@link KvResponse.Done} or {@link BatchReply.Rejected}.
      */
-    sealed interface Admin extends KvRequest {
-        /** A key of the range. */
-        Key key();
-    }
+    sealed interface Admin extends OfKey {
+        /** Names the capability that a virtual cluster needs for it. */
+AdminOperation operation();
+    
+@Override
+default RequestTraits traits() {
+return RequestTraits.RANGE_CHANGE;
+}
+}
 
     /**
      * Starts a range at the key, unless one starts there already.
@@ -55,28 +99,58 @@ public sealed interface KvRequest {
      * @param enforcedUntil see {@link RangeDescriptor#splitEnforcedUntil}; replaces the value of an
      *     existing split, unless it is zero
      */
-    record Split(Key key, Timestamp enforcedUntil) implements Admin {}
+    record Split(Key key, Timestamp enforcedUntil) implements Admin {
+@Override
+public AdminOperation operation() {
+return AdminOperation.ADMIN_SPLIT;
+}
+}
 
     /** Stops enforcing the split at the key, which must be the start of a range. */
-    record Unsplit(Key key) implements Admin {}
+    record Unsplit(Key key) implements Admin {
+@Override
+public AdminOperation operation() {
+return AdminOperation.ADMIN_UNSPLIT;
+}
+}
 
     /**
      * Describes the range that holds the key. It is the only request of its batch, and is answered
      * by {@link KvResponse.RangeInfo}.
      */
-    record RangeStats(Key key) implements KvRequest {}
+    record RangeStats(Key key) implements OfKey {
+@Override
+public RequestTraits traits() {
+return RequestTraits.RANGE_READ;
+}
+}
 
     /** Moves replicas or the lease of the key's range, and is answered when they have arrived. */
     sealed interface Relocation extends Admin {}
 
     /** Moves a replica. Done at once if the range is on {@code to} and not on {@code from}. */
-    record RelocateReplica(Key key, NodeId from, NodeId to) implements Relocation {}
+    record RelocateReplica(Key key, NodeId from, NodeId to) implements Relocation {
+@Override
+public AdminOperation operation() {
+return AdminOperation.ADMIN_RELOCATE_RANGE;
+}
+}
 
     /** Moves the lease to a node that has a replica. */
-    record RelocateLease(Key key, NodeId to) implements Relocation {}
+    record RelocateLease(Key key, NodeId to) implements Relocation {
+@Override
+public AdminOperation operation() {
+return AdminOperation.ADMIN_TRANSFER_LEASE;
+}
+}
 
     /** Moves replicas and the lease to random nodes that suit the range's zone no worse. */
-    record Scatter(Key key) implements Relocation {}
+    record Scatter(Key key) implements Relocation {
+@Override
+public AdminOperation operation() {
+return AdminOperation.ADMIN_SCATTER;
+}
+}
 
     /**
      * Works on a span of any size, one page at a time. It is the only request of its batch and goes
@@ -93,7 +167,12 @@ public sealed interface KvRequest {
      * @param maxBytes the page ends with the key that reaches this size
      */
     record Export(Span span, Timestamp after, boolean allRevisions, int maxBytes)
-            implements Paged {}
+            implements Paged {
+@Override
+public RequestTraits traits() {
+return RequestTraits.BULK_READ;
+}
+}
 
     /**
      * Writes versions in bulk. One that is there already is skipped; one that would replace or hide
@@ -121,7 +200,17 @@ public sealed interface KvRequest {
                 }
             }
         }
-    }
+    
+@Override
+public Span span() {
+return new Span(versions.getFirst().key(), versions.getLast().key().next());
+}
+
+@Override
+public RequestTraits traits() {
+return keepsTimestamps ? RequestTraits.HISTORY_REWRITE : RequestTraits.BULK_WRITE;
+}
+}
 
     /**
      * Removes all versions in a span, so that reads of the past no longer see them. Answered by
@@ -133,7 +222,12 @@ public sealed interface KvRequest {
      * @param collectedUpTo nothing is done until the range's GC threshold has reached this time
      * @param raisesThreshold whether reads of the range's past fail afterwards
      */
-    record Clear(Span span, Timestamp collectedUpTo, boolean raisesThreshold) implements Paged {}
+    record Clear(Span span, Timestamp collectedUpTo, boolean raisesThreshold) implements Paged {
+@Override
+public RequestTraits traits() {
+return RequestTraits.BULK_WRITE;
+}
+}
 
     /**
      * Asks a rangefeed for its next page, and is answered by {@link KvResponse.FeedPage} when there
@@ -143,7 +237,12 @@ public sealed interface KvRequest {
      * @param cursor from the previous page. Without one that the replica knows, the feed starts
      *     with a catch-up scan above {@code after}
      */
-    record Feed(Span span, Timestamp after, Optional<TxnId> cursor) implements Paged {}
+    record Feed(Span span, Timestamp after, Optional<TxnId> cursor) implements Paged {
+@Override
+public RequestTraits traits() {
+return RequestTraits.FEED;
+}
+}
 
     /**
      * Removes the versions in a span above {@code to}, so that reads of any later time see the rows
@@ -153,7 +252,12 @@ public sealed interface KvRequest {
      * @param historyFrom at most {@code to}. The GC threshold rises to it, so that a read of a time
      *     of which the span has only some versions fails
      */
-    record Revert(Span span, Timestamp to, Timestamp historyFrom) implements Paged {}
+    record Revert(Span span, Timestamp to, Timestamp historyFrom) implements Paged {
+@Override
+public RequestTraits traits() {
+return RequestTraits.HISTORY_REWRITE;
+}
+}
 
     /**
      * Makes the ranges of a virtual cluster's span reject batches with a lower
@@ -163,7 +267,12 @@ public sealed interface KvRequest {
     record Fence(Span span, long epoch) implements Paged {
         /** Starts the message with which a range rejects a late rewrite of history. */
         public static final String REFUSAL = "the range is fenced at epoch ";
-    }
+    
+@Override
+public RequestTraits traits() {
+return RequestTraits.FENCE;
+}
+}
 
     /** Concerns a transaction's record or intents. It may be repeated safely. */
     sealed interface OfTxn extends KvRequest {}
@@ -174,7 +283,17 @@ public sealed interface KvRequest {
      */
     sealed interface OfRecord extends OfTxn {
         TxnMeta txn();
-    }
+    
+@Override
+default Span span() {
+return Span.of(txn().anchor());
+}
+
+@Override
+default RequestTraits traits() {
+return RequestTraits.TXN_RECORD;
+}
+}
 
     /** Keeps a transaction from expiring. */
     record Heartbeat(TxnMeta txn) implements OfRecord {}
@@ -214,20 +333,35 @@ public sealed interface KvRequest {
      * Asks whether a transaction has an intent at exactly that time. If it has none, it never will.
      * Answered by {@link KvResponse.IntentState}.
      */
-    record QueryIntent(Key key, TxnId txn, Timestamp at) implements OfTxn {}
+    record QueryIntent(Key key, TxnId txn, Timestamp at) implements OfTxn, OfKey {
+@Override
+public RequestTraits traits() {
+return RequestTraits.INTENTS;
+}
+}
 
     /**
      * Removes a finished transaction's intents in a span. Answered by {@link KvResponse.Done}.
      *
      * @param commitAt the intents of this time become versions; zero if it was aborted
      */
-    record Resolve(Span span, TxnId txn, Timestamp commitAt) implements OfTxn {}
+    record Resolve(Span span, TxnId txn, Timestamp commitAt) implements OfTxn {
+@Override
+public RequestTraits traits() {
+return RequestTraits.INTENTS;
+}
+}
 
     /**
      * Concerns what a leaseholder keeps in memory about locks. It is the only request of its batch,
      * and takes no latch.
      */
-    sealed interface OfLocks extends KvRequest {}
+    sealed interface OfLocks extends KvRequest {
+@Override
+default RequestTraits traits() {
+return RequestTraits.LOCKS;
+}
+}
 
     /**
      * Leaves word at a transaction's anchor of who waits for it, directly or through others.
@@ -239,22 +373,24 @@ public sealed interface KvRequest {
         public Probe {
             waiters = List.copyOf(waiters);
         }
-    }
+    
+@Override
+public Span span() {
+return Span.of(txn.anchor());
+}
+}
 
     /** The locks in a span and their queues. Answered by {@link KvResponse.Locks}. */
     record QueryLocks(Span span) implements OfLocks, Paged {}
 
     /** Whether it is a get or a scan. */
     default boolean returnsRows() {
-        return this instanceof Get || this instanceof Scan;
+        return traits() == RequestTraits.ROW_READ;
     }
 
     /** Whether it writes the value of one key. */
     default boolean writesRow() {
-        return this instanceof Put
-                || this instanceof PutIfAbsent
-                || this instanceof ConditionalPut
-                || this instanceof Delete;
+        return traits() == RequestTraits.ROW_WRITE;
     }
 
     /** Whether a commit over several ranges may contain it. */
@@ -264,7 +400,7 @@ public sealed interface KvRequest {
 
     /** Whether it changes what a read of the past returns. */
     default boolean rewritesHistory() {
-        return this instanceof Revert || this instanceof Ingest ingest && ingest.keepsTimestamps();
+        return traits() == RequestTraits.HISTORY_REWRITE;
     }
 
     /** The keys that one range must hold to evaluate the request. */
@@ -272,20 +408,44 @@ public sealed interface KvRequest {
         return this instanceof Paged ? Span.of(span().start()) : span();
     }
 
-    /** The keys the request touches. */
-    default Span span() {
-        return KvRequestSpans.of(this);
+    /** The part of it for a range that holds only {@code part} of its span. */
+    default KvRequest within(Span part) {
+        return switch (this) {
+            case Scan scan -> new Scan(part, scan.maxRows(), scan.reverse());
+            case Refresh refresh -> new Refresh(part, refresh.since());
+            case Resolve resolve -> new Resolve(part, resolve.txn(), resolve.commitAt());
+            case OfKey _, OfRecord _, OfLocks _, Paged _ -> this;
+        };
+    }
+
+    /** The time that it compares with the GC threshold, besides its batch's; zero for none. */
+    default Timestamp oldestNeeded() {
+        return switch (this) {
+            case OfKey _, Scan _, OfTxn _, OfLocks _, Ingest _, Feed _, Revert _, Fence _ -> Timestamp.ZERO;
+            case Refresh refresh -> refresh.since();
+            case Export export -> export.after();
+            case Clear clear -> clear.collectedUpTo();
+        };
+    }
+
+    /** The size of the keys and values that it stores, which the rate limiter charges. */
+    default long writtenBytes() {
+        return switch (this) {
+            case Put(Key key, byte[] value) -> key.length() + value.length;
+            case PutIfAbsent(Key key, byte[] value) -> key.length() + value.length;
+            case ConditionalPut(Key key, _, byte[] value) -> key.length() + value.length;
+            case Ingest ingest -> ingest.versions().stream().mapToLong(KeyVersion::bytes).sum();
+            case Get _, Scan _, Delete _, Refresh _, Admin _, RangeStats _, OfTxn _, OfLocks _ -> 0;
+            case Export _, Clear _, Feed _, Revert _, Fence _ -> 0;
+        };
     }
 
     /** Whether it changes no row. */
     default boolean isRead() {
-        return this instanceof Get
-                || this instanceof Scan
-                || this instanceof Refresh
-                || this instanceof Export
-                || this instanceof Feed
-                || this instanceof OfLocks
-                || isAboutRange();
+        return switch (traits().latch()) {
+case NONE, READ, WAIT_ONLY, RANGE -> true;
+case WRITE, TXN_RECORD -> false;
+};
     }
 
     /** Whether it must be the only request of its batch. */

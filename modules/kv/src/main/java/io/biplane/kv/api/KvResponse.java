@@ -121,4 +121,15 @@ public sealed interface KvResponse {
     enum Done implements KvResponse {
         INSTANCE
     }
+
+    /** How many rows or versions its evaluation went through, beyond a point read. */
+    default long rowsVisited() {
+        return switch (this) {
+            case Value _, Done _ -> 0;
+            case Rows page -> page.rows().size();
+            case Versions page -> Math.max(page.keysRead(), page.versions().size());
+            case FeedPage page -> Math.max(page.keysRead(), page.versions().size());
+            case RangeInfo _, Progress _, TxnState _, IntentState _, Waiters _, Locks _ -> 0;
+        };
+    }
 }

@@ -86,8 +86,14 @@ public record RangeDescriptor(
 
     /** Whether it is amid a change of replicas: it has a learner, or is joint. */
     public boolean isChanging() {
+        return replicas.stream().anyMatch(replica -> replica.type().isTransient());
+    }
+
+    /** Those that vote, or are joining or leaving the voters. */
+    public List<ReplicaDescriptor> votersAndLearners() {
         return replicas.stream()
-                .anyMatch(replica -> replica.type() != ReplicaDescriptor.Type.VOTER);
+                .filter(replica -> replica.isVoter() || replica.type().isTransient())
+                .toList();
     }
 
     /** Whether the node has a replica that votes, in either half of a joint configuration. */

@@ -12,15 +12,41 @@ import io.biplane.base.id.NodeId;
 public record ReplicaDescriptor(NodeId node, long replicaId, Type type) {
     /** A replica's voice. Source: CockroachDB {@code ReplicaType}. */
     public enum Type {
-        VOTER,
-        LEARNER,
-        VOTER_INCOMING,
-        VOTER_OUTGOING
+        VOTER(true, true),
+        LEARNER(false, false),
+        VOTER_INCOMING(false, true),
+        VOTER_OUTGOING(true, false);
+
+        private final boolean votesInOld;
+        private final boolean votesInNew;
+
+        Type(boolean votesInOld, boolean votesInNew) {
+            this.votesInOld = votesInOld;
+            this.votesInNew = votesInNew;
+        }
+
+        /** Whether it counts in the quorum that a joint configuration leaves. */
+        public boolean votesInOld() {
+            return votesInOld;
+        }
+
+        /** Whether it counts in the quorum that a joint configuration enters. */
+        public boolean votesInNew() {
+            return votesInNew;
+        }
+
+        /** Whether it exists only while a range's replicas change. */
+        public boolean isTransient() {
+            return switch (this) {
+                case VOTER -> false;
+                case LEARNER, VOTER_INCOMING, VOTER_OUTGOING -> true;
+            };
+        }
     }
 
     /** Whether it votes, in either half of a joint configuration. */
     public boolean isVoter() {
-        return type != Type.LEARNER;
+        return type.votesInOld() || type.votesInNew();
     }
 
     // Written out: a record's own goes through method handles, slow in short runs.

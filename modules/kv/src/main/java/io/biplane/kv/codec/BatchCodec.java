@@ -6,8 +6,8 @@ import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.BatchHeader;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.Locking;
@@ -93,74 +93,65 @@ public final class BatchCodec {
     }
 
     private static void write(ByteWriter out, KvRequest request) {
-        if (request instanceof KvRequest.Get get) {
-            out.u8(GET).varKey(get.key());
-        } else if (request instanceof KvRequest.Scan scan) {
-            out.u8(SCAN).varSpan(scan.span()).varint(scan.maxRows()).bool(scan.reverse());
-        } else if (request instanceof KvRequest.Put put) {
-            out.u8(PUT).varKey(put.key()).varBytes(put.value());
-        } else if (request instanceof KvRequest.Delete delete) {
-            out.u8(DELETE).varKey(delete.key());
-        } else if (request instanceof KvRequest.PutIfAbsent put) {
-            out.u8(PUT_IF_ABSENT).varKey(put.key()).varBytes(put.value());
-        } else if (request instanceof KvRequest.ConditionalPut put) {
-            out.u8(CONDITIONAL_PUT)
-                    .varKey(put.key())
-                    .varBytes(put.expected())
-                    .varBytes(put.value());
-        } else if (request instanceof KvRequest.Refresh refresh) {
-            out.u8(REFRESH).varSpan(refresh.span()).timestamp(refresh.since());
-        } else if (request instanceof KvRequest.Split split) {
-            out.u8(SPLIT).varKey(split.key()).timestamp(split.enforcedUntil());
-        } else if (request instanceof KvRequest.Unsplit unsplit) {
-            out.u8(UNSPLIT).varKey(unsplit.key());
-        } else if (request instanceof KvRequest.RangeStats stats) {
-            out.u8(RANGE_STATS).varKey(stats.key());
-
-        } else if (request instanceof KvRequest.RelocateReplica move) {
-            out.u8(RELOCATE_REPLICA)
-                    .varKey(move.key())
-                    .varint(move.from().value())
-                    .varint(move.to().value());
-        } else if (request instanceof KvRequest.RelocateLease move) {
-            out.u8(RELOCATE_LEASE).varKey(move.key()).varint(move.to().value());
-        } else if (request instanceof KvRequest.Scatter scatter) {
-            out.u8(SCATTER).varKey(scatter.key());
-        } else if (request instanceof KvRequest.Feed feed) {
-            out.u8(FEED)
-                    .varSpan(feed.span())
-                    .timestamp(feed.after())
-                    .bool(feed.cursor().isPresent());
-            feed.cursor().ifPresent(cursor -> write(out, cursor));
-        } else if (request instanceof KvRequest.Export export) {
-            out.u8(EXPORT)
-                    .varSpan(export.span())
-                    .timestamp(export.after())
-                    .bool(export.allRevisions())
-                    .varint(export.maxBytes());
-        } else if (request instanceof KvRequest.Ingest ingest) {
-            VersionsCodec.write(out.u8(INGEST), ingest.versions());
-            out.bool(ingest.keepsTimestamps());
-        } else if (request instanceof KvRequest.Clear clear) {
-            out.u8(CLEAR)
-                    .varSpan(clear.span())
-                    .timestamp(clear.collectedUpTo())
-                    .bool(clear.raisesThreshold());
-        } else if (request instanceof KvRequest.Revert revert) {
-            out.u8(REVERT)
-                    .varSpan(revert.span())
-                    .timestamp(revert.to())
-                    .timestamp(revert.historyFrom());
-        } else if (request instanceof KvRequest.Fence fence) {
-            out.u8(FENCE).varSpan(fence.span()).varint(fence.epoch());
-        } else if (request instanceof KvRequest.Probe probe) {
-            LockCodec.writeEdges(TxnCodec.write(out.u8(PROBE), probe.txn()), probe.waiters());
-        } else if (request instanceof KvRequest.QueryLocks query) {
-            out.u8(QUERY_LOCKS).varSpan(query.span());
-        } else if (request instanceof KvRequest.OfTxn ofTxn) {
-            TxnCodec.write(out, ofTxn);
-        } else {
-            throw InvariantViolation.noCase(request);
+        switch (request) {
+            case KvRequest.Get get -> out.u8(GET).varKey(get.key());
+            case KvRequest.Scan scan ->
+                out.u8(SCAN).varSpan(scan.span()).varint(scan.maxRows()).bool(scan.reverse());
+            case KvRequest.Put put -> out.u8(PUT).varKey(put.key()).varBytes(put.value());
+            case KvRequest.Delete delete -> out.u8(DELETE).varKey(delete.key());
+            case KvRequest.PutIfAbsent put ->
+                out.u8(PUT_IF_ABSENT).varKey(put.key()).varBytes(put.value());
+            case KvRequest.ConditionalPut put ->
+                out.u8(CONDITIONAL_PUT)
+                        .varKey(put.key())
+                        .varBytes(put.expected())
+                        .varBytes(put.value());
+            case KvRequest.Refresh refresh ->
+                out.u8(REFRESH).varSpan(refresh.span()).timestamp(refresh.since());
+            case KvRequest.Split split ->
+                out.u8(SPLIT).varKey(split.key()).timestamp(split.enforcedUntil());
+            case KvRequest.Unsplit unsplit -> out.u8(UNSPLIT).varKey(unsplit.key());
+            case KvRequest.RangeStats stats -> out.u8(RANGE_STATS).varKey(stats.key());
+            case KvRequest.RelocateReplica move ->
+                out.u8(RELOCATE_REPLICA)
+                        .varKey(move.key())
+                        .varint(move.from().value())
+                        .varint(move.to().value());
+            case KvRequest.RelocateLease move ->
+                out.u8(RELOCATE_LEASE).varKey(move.key()).varint(move.to().value());
+            case KvRequest.Scatter scatter -> out.u8(SCATTER).varKey(scatter.key());
+            case KvRequest.Feed feed -> {
+                out.u8(FEED)
+                        .varSpan(feed.span())
+                        .timestamp(feed.after())
+                        .bool(feed.cursor().isPresent());
+                feed.cursor().ifPresent(cursor -> write(out, cursor));
+            }
+            case KvRequest.Export export ->
+                out.u8(EXPORT)
+                        .varSpan(export.span())
+                        .timestamp(export.after())
+                        .bool(export.allRevisions())
+                        .varint(export.maxBytes());
+            case KvRequest.Ingest ingest -> {
+                VersionsCodec.write(out.u8(INGEST), ingest.versions());
+                out.bool(ingest.keepsTimestamps());
+            }
+            case KvRequest.Clear clear ->
+                out.u8(CLEAR)
+                        .varSpan(clear.span())
+                        .timestamp(clear.collectedUpTo())
+                        .bool(clear.raisesThreshold());
+            case KvRequest.Revert revert ->
+                out.u8(REVERT)
+                        .varSpan(revert.span())
+                        .timestamp(revert.to())
+                        .timestamp(revert.historyFrom());
+            case KvRequest.Fence fence -> out.u8(FENCE).varSpan(fence.span()).varint(fence.epoch());
+            case KvRequest.Probe probe ->
+                LockCodec.writeEdges(TxnCodec.write(out.u8(PROBE), probe.txn()), probe.waiters());
+            case KvRequest.QueryLocks query -> out.u8(QUERY_LOCKS).varSpan(query.span());
+            case KvRequest.OfTxn ofTxn -> TxnCodec.write(out, ofTxn);
         }
     }
 
@@ -209,12 +200,8 @@ public final class BatchCodec {
                 readAt,
                 uncertainTo,
                 requests,
-                deadline,
-                epoch,
-                meta,
-                locking,
-                observed,
-                (flags & IS_BACKGROUND) != 0);
+                new BatchHeader(
+                        deadline, epoch, meta, locking, observed, (flags & IS_BACKGROUND) != 0));
     }
 
     private static KvRequest readRequest(ByteReader in) {

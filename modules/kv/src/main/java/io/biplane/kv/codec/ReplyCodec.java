@@ -6,7 +6,6 @@ import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvResponse;
@@ -57,101 +56,91 @@ public final class ReplyCodec {
     private ReplyCodec() {}
 
     public static void write(ByteWriter out, BatchReply reply) {
-        if (reply instanceof BatchReply.Ok ok) {
-            out.u8(OK).timestamp(ok.at()).varint(ok.responses().size());
-            for (KvResponse response : ok.responses()) {
-                int start = out.beginSection();
-                write(out, response);
-                out.endSection(start);
+        switch (reply) {
+            case BatchReply.Ok ok -> {
+                out.u8(OK).timestamp(ok.at()).varint(ok.responses().size());
+                for (KvResponse response : ok.responses()) {
+                    int start = out.beginSection();
+                    write(out, response);
+                    out.endSection(start);
+                }
             }
-        } else if (reply instanceof BatchReply.NotLeaseHolder elsewhere) {
-            out.u8(NOT_LEASE_HOLDER).varint(elsewhere.range().value());
-            write(out, elsewhere.descriptor());
-            writeNode(out, elsewhere.holder());
-        } else if (reply instanceof BatchReply.RangeKeyMismatch mismatch) {
-            out.u8(RANGE_KEY_MISMATCH)
-                    .list(mismatch.known(), descriptor -> RangeCodec.write(out, descriptor));
-        } else if (reply instanceof BatchReply.ConditionFailed failed) {
-            out.u8(CONDITION_FAILED).varKey(failed.key());
-            writeValue(out, failed.actual());
-        } else if (reply instanceof BatchReply.RefreshFailed failed) {
-            out.u8(REFRESH_FAILED).varKey(failed.key()).timestamp(failed.at());
-        } else if (reply instanceof BatchReply.DeadlineExceeded late) {
-            out.u8(DEADLINE_EXCEEDED).timestamp(late.at());
-        } else if (reply instanceof BatchReply.BeforeGcThreshold late) {
-            out.u8(BEFORE_GC_THRESHOLD).timestamp(late.readAt()).timestamp(late.threshold());
-        } else if (reply instanceof BatchReply.Uncertain uncertain) {
-            writeNode(
-                    out.u8(UNCERTAIN).timestamp(uncertain.at()),
-                    uncertain.observed().map(ObservedTimestamp::node));
-            uncertain.observed().ifPresent(reading -> out.timestamp(reading.at()));
-        } else if (reply instanceof BatchReply.Waiting waiting) {
-            LockCodec.writeHolders(out.u8(WAITING), waiting.holders());
-        } else if (reply instanceof BatchReply.LockNotAvailable locked) {
-            out.u8(LOCK_NOT_AVAILABLE).varKey(locked.key()).bool(locked.isTimeout());
-        } else if (reply instanceof BatchReply.WriteTooOld newer) {
-            out.u8(WRITE_TOO_OLD).varKey(newer.key()).timestamp(newer.at());
-        } else {
-            writeRefusal(out, reply);
-        }
-    }
-
-    private static void writeRefusal(ByteWriter out, BatchReply reply) {
-        if (reply instanceof BatchReply.Unauthorized refusal) {
-            out.u8(UNAUTHORIZED).text(refusal.message());
-        } else if (reply instanceof BatchReply.Unavailable refusal) {
-            out.u8(UNAVAILABLE).text(refusal.reason());
-        } else if (reply instanceof BatchReply.ClockUntrusted refusal) {
-            out.u8(CLOCK_UNTRUSTED).text(refusal.message());
-        } else if (reply instanceof BatchReply.TxnAborted aborted) {
-            out.u8(TXN_ABORTED).text(aborted.reason());
-        } else if (reply instanceof BatchReply.Rejected refusal) {
-            out.u8(REJECTED).text(refusal.message());
-        } else if (reply instanceof BatchReply.Ambiguous doubt) {
-            out.u8(AMBIGUOUS).text(doubt.reason());
-        } else {
-            throw InvariantViolation.noCase(reply);
+            case BatchReply.NotLeaseHolder elsewhere -> {
+                out.u8(NOT_LEASE_HOLDER).varint(elsewhere.range().value());
+                write(out, elsewhere.descriptor());
+                writeNode(out, elsewhere.holder());
+            }
+            case BatchReply.RangeKeyMismatch mismatch ->
+                out.u8(RANGE_KEY_MISMATCH)
+                        .list(mismatch.known(), descriptor -> RangeCodec.write(out, descriptor));
+            case BatchReply.ConditionFailed failed -> {
+                out.u8(CONDITION_FAILED).varKey(failed.key());
+                writeValue(out, failed.actual());
+            }
+            case BatchReply.RefreshFailed failed ->
+                out.u8(REFRESH_FAILED).varKey(failed.key()).timestamp(failed.at());
+            case BatchReply.DeadlineExceeded late -> out.u8(DEADLINE_EXCEEDED).timestamp(late.at());
+            case BatchReply.BeforeGcThreshold late ->
+                out.u8(BEFORE_GC_THRESHOLD).timestamp(late.readAt()).timestamp(late.threshold());
+            case BatchReply.Uncertain uncertain -> {
+                writeNode(
+                        out.u8(UNCERTAIN).timestamp(uncertain.at()),
+                        uncertain.observed().map(ObservedTimestamp::node));
+                uncertain.observed().ifPresent(reading -> out.timestamp(reading.at()));
+            }
+            case BatchReply.Waiting waiting ->
+                LockCodec.writeHolders(out.u8(WAITING), waiting.holders());
+            case BatchReply.LockNotAvailable locked ->
+                out.u8(LOCK_NOT_AVAILABLE).varKey(locked.key()).bool(locked.isTimeout());
+            case BatchReply.WriteTooOld newer ->
+                out.u8(WRITE_TOO_OLD).varKey(newer.key()).timestamp(newer.at());
+            case BatchReply.Unauthorized refusal -> out.u8(UNAUTHORIZED).text(refusal.message());
+            case BatchReply.Unavailable refusal -> out.u8(UNAVAILABLE).text(refusal.reason());
+            case BatchReply.ClockUntrusted refusal ->
+                out.u8(CLOCK_UNTRUSTED).text(refusal.message());
+            case BatchReply.TxnAborted aborted -> out.u8(TXN_ABORTED).text(aborted.reason());
+            case BatchReply.Rejected refusal -> out.u8(REJECTED).text(refusal.message());
+            case BatchReply.Ambiguous doubt -> out.u8(AMBIGUOUS).text(doubt.reason());
         }
     }
 
     private static void write(ByteWriter out, KvResponse response) {
-        if (response instanceof KvResponse.Value value) {
-            writeValue(out.u8(VALUE), value.value());
-        } else if (response instanceof KvResponse.Rows rows) {
-            out.u8(ROWS).list(rows.rows(), row -> out.varKey(row.key()).varBytes(row.value()));
-            writeResume(out, rows.resume());
-        } else if (response instanceof KvResponse.Versions page) {
-            VersionsCodec.write(out.u8(VERSIONS), page.versions());
-            writeResume(out, page.resume());
-            out.timestamp(page.gcThreshold()).varint(page.keysRead());
-        } else if (response instanceof KvResponse.FeedPage page) {
-            VersionsCodec.write(out.u8(FEED_PAGE), page.versions());
-            writeResume(out.timestamp(page.resolved()), page.beyond());
-            BatchCodec.write(out, page.cursor());
-            out.varint(page.keysRead());
-        } else if (response instanceof KvResponse.Progress progress) {
-            writeResume(out.u8(PROGRESS), progress.resume());
-        } else if (response instanceof KvResponse.TxnState state) {
-            TxnCodec.write(out.u8(TXN_STATE), state.record());
-        } else if (response instanceof KvResponse.IntentState state) {
-            out.u8(INTENT_STATE).bool(state.isFound());
-        } else if (response instanceof KvResponse.Waiters waiters) {
-            LockCodec.writeEdges(out.u8(WAITERS), waiters.edges());
-        } else if (response instanceof KvResponse.Locks page) {
-            LockCodec.writeStates(out.u8(LOCKS).varint(page.range().value()), page.locks());
-            writeResume(out, page.resume());
-        } else if (response instanceof KvResponse.Done) {
-            out.u8(DONE);
-        } else if (response instanceof KvResponse.RangeInfo info) {
-            RangeCodec.write(out.u8(RANGE_INFO), info.descriptor());
-            out.varint(info.leaseholder().value())
-                    .varint(info.keyCount())
-                    .varint(info.liveCount())
-                    .varint(info.versionCount())
-                    .varint(info.liveBytes())
-                    .varint(info.totalBytes());
-        } else {
-            throw InvariantViolation.noCase(response);
+        switch (response) {
+            case KvResponse.Value value -> writeValue(out.u8(VALUE), value.value());
+            case KvResponse.Rows rows -> {
+                out.u8(ROWS).list(rows.rows(), row -> out.varKey(row.key()).varBytes(row.value()));
+                writeResume(out, rows.resume());
+            }
+            case KvResponse.Versions page -> {
+                VersionsCodec.write(out.u8(VERSIONS), page.versions());
+                writeResume(out, page.resume());
+                out.timestamp(page.gcThreshold()).varint(page.keysRead());
+            }
+            case KvResponse.FeedPage page -> {
+                VersionsCodec.write(out.u8(FEED_PAGE), page.versions());
+                writeResume(out.timestamp(page.resolved()), page.beyond());
+                BatchCodec.write(out, page.cursor());
+                out.varint(page.keysRead());
+            }
+            case KvResponse.Progress progress -> writeResume(out.u8(PROGRESS), progress.resume());
+            case KvResponse.TxnState state -> TxnCodec.write(out.u8(TXN_STATE), state.record());
+            case KvResponse.IntentState state -> out.u8(INTENT_STATE).bool(state.isFound());
+            case KvResponse.Waiters waiters ->
+                LockCodec.writeEdges(out.u8(WAITERS), waiters.edges());
+            case KvResponse.Locks page -> {
+                LockCodec.writeStates(out.u8(LOCKS).varint(page.range().value()), page.locks());
+                writeResume(out, page.resume());
+            }
+            case KvResponse.Done _ -> out.u8(DONE);
+            case KvResponse.RangeInfo info -> {
+                RangeCodec.write(out.u8(RANGE_INFO), info.descriptor());
+                out.varint(info.leaseholder().value())
+                        .varint(info.keyCount())
+                        .varint(info.liveCount())
+                        .varint(info.versionCount())
+                        .varint(info.liveBytes())
+                        .varint(info.totalBytes());
+            }
         }
     }
 

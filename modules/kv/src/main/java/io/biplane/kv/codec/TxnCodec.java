@@ -3,7 +3,6 @@ package io.biplane.kv.codec;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.api.TxnRecord;
@@ -52,28 +51,25 @@ public final class TxnCodec {
     }
 
     static void write(ByteWriter out, KvRequest.OfTxn request) {
-        if (request instanceof KvRequest.Heartbeat heartbeat) {
-            write(out.u8(HEARTBEAT), heartbeat.txn());
-        } else if (request instanceof KvRequest.Stage stage) {
-            write(out.u8(STAGE), stage.txn()).list(stage.writes(), out::varKey);
-        } else if (request instanceof KvRequest.End end) {
-            write(out.u8(END), end.txn()).timestamp(end.commitAt());
-        } else if (request instanceof KvRequest.Push push) {
-            write(out.u8(PUSH), push.txn()).bool(push.force());
-        } else if (request instanceof KvRequest.Recover recover) {
-            write(out.u8(RECOVER), recover.txn())
-                    .timestamp(recover.stagedAt())
-                    .bool(recover.isCommitted());
-        } else if (request instanceof KvRequest.Forget forget) {
-            write(out.u8(FORGET), forget.txn());
-        } else if (request instanceof KvRequest.QueryIntent query) {
-            BatchCodec.write(out.u8(QUERY_INTENT).varKey(query.key()), query.txn());
-            out.timestamp(query.at());
-        } else if (request instanceof KvRequest.Resolve resolve) {
-            BatchCodec.write(out.u8(RESOLVE).varSpan(resolve.span()), resolve.txn());
-            out.timestamp(resolve.commitAt());
-        } else {
-            throw InvariantViolation.noCase(request);
+        switch (request) {
+            case KvRequest.Heartbeat heartbeat -> write(out.u8(HEARTBEAT), heartbeat.txn());
+            case KvRequest.Stage stage ->
+                write(out.u8(STAGE), stage.txn()).list(stage.writes(), out::varKey);
+            case KvRequest.End end -> write(out.u8(END), end.txn()).timestamp(end.commitAt());
+            case KvRequest.Push push -> write(out.u8(PUSH), push.txn()).bool(push.force());
+            case KvRequest.Recover recover ->
+                write(out.u8(RECOVER), recover.txn())
+                        .timestamp(recover.stagedAt())
+                        .bool(recover.isCommitted());
+            case KvRequest.Forget forget -> write(out.u8(FORGET), forget.txn());
+            case KvRequest.QueryIntent query -> {
+                BatchCodec.write(out.u8(QUERY_INTENT).varKey(query.key()), query.txn());
+                out.timestamp(query.at());
+            }
+            case KvRequest.Resolve resolve -> {
+                BatchCodec.write(out.u8(RESOLVE).varSpan(resolve.span()), resolve.txn());
+                out.timestamp(resolve.commitAt());
+            }
         }
     }
 

@@ -58,15 +58,7 @@ public record KvCostModel(
         }
         if (reply instanceof BatchReply.Ok ok) {
             for (KvResponse response : ok.responses()) {
-                if (response instanceof KvResponse.FeedPage page) {
-                    nanos += Math.max(page.keysRead(), page.versions().size()) * rowNanos;
-                }
-                if (response instanceof KvResponse.Versions page) {
-                    nanos += Math.max(page.keysRead(), page.versions().size()) * rowNanos;
-                }
-                nanos += response instanceof KvResponse.Rows rows
-                        ? rows.rows().size() * rowNanos
-                        : 0;
+                nanos += response.rowsVisited() * rowNanos;
             }
         }
         return nanos;

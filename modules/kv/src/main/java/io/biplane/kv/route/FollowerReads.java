@@ -52,7 +52,7 @@ public final class FollowerReads {
 
     /** Another cluster's keys may be a standby's, whose history arrives below closed timestamps. */
     private static boolean isOwnRead(BatchRequest batch, KvRequest request) {
-        return (request instanceof KvRequest.Get || request instanceof KvRequest.Scan)
+        return request.returnsRows()
                 && TenantKeys.owner(request.span().start()).equals(batch.tenant());
     }
 

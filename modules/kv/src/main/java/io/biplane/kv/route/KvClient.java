@@ -344,38 +344,41 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
 
     private void carryOut(List<RouterOutput> outputs) {
         for (RouterOutput output : outputs) {
-            if (output instanceof RouterOutput.Route route) {
-                Question question =
-                        new Question(route.batch().txn(), new Asked(route.range(), route.target()));
-                asked.put(route.attemptId(), question);
-                askedFor.computeIfAbsent(question.batch(), first -> new ArrayList<>(1))
-                        .add(route.attemptId());
-                services.reached(KvStage.ASK, question.batch(), question.asked());
-                kvServer.tell(new KvServerProtocol.Route(
-                        route.range(),
-                        route.target(),
-                        route.batch(),
-                        route.attemptId(),
-                        answers,
-                        route.mayProxy()));
-            } else if (output instanceof RouterOutput.Unreachable unreachable) {
-                services.reached(
-                        KvStage.UNREACHABLE, unreachable.batch().txn(), unreachable.range());
-            } else if (output instanceof RouterOutput.Finish finish) {
-                Caller caller = callers.remove(finish.sendId());
-                finish.leaseholder().ifPresent(node -> answeredBy.put(caller.batch(), node));
-                caller.then().accept(finish.result());
-                answeredBy.remove(caller.batch());
-            } else if (output instanceof RouterOutput.Waiting waiting) {
-                core.onWaitDecided(
-                        waiting.sendId(),
-                        coordinator.onWaiting(waiting.batch(), waiting.holders()),
-                        services.monotonicNanos());
-            } else if (output instanceof RouterOutput.Located located) {
-                Locate question = questions.remove(located.sendId());
-                question.replyTo().tell(new Located(question.requestId(), located.places()));
-            } else if (output instanceof RouterOutput.Emit emit) {
-                services.emit(emit.change());
+            switch (output) {
+                case RouterOutput.Route route -> {
+                    Question question = new Question(
+                            route.batch().txn(), new Asked(route.range(), route.target()));
+                    asked.put(route.attemptId(), question);
+                    askedFor.computeIfAbsent(question.batch(), first -> new ArrayList<>(1))
+                            .add(route.attemptId());
+                    services.reached(KvStage.ASK, question.batch(), question.asked());
+                    kvServer.tell(new KvServerProtocol.Route(
+                            route.range(),
+                            route.target(),
+                            route.batch(),
+                            route.attemptId(),
+                            answers,
+                            route.mayProxy()));
+                }
+                case RouterOutput.Unreachable unreachable ->
+                    services.reached(
+                            KvStage.UNREACHABLE, unreachable.batch().txn(), unreachable.range());
+                case RouterOutput.Finish finish -> {
+                    Caller caller = callers.remove(finish.sendId());
+                    finish.leaseholder().ifPresent(node -> answeredBy.put(caller.batch(), node));
+                    caller.then().accept(finish.result());
+                    answeredBy.remove(caller.batch());
+                }
+                case RouterOutput.Waiting waiting ->
+                    core.onWaitDecided(
+                            waiting.sendId(),
+                            coordinator.onWaiting(waiting.batch(), waiting.holders()),
+                            services.monotonicNanos());
+                case RouterOutput.Located located -> {
+                    Locate question = questions.remove(located.sendId());
+                    question.replyTo().tell(new Located(question.requestId(), located.places()));
+                }
+                case RouterOutput.Emit emit -> services.emit(emit.change());
             }
         }
     }

@@ -301,22 +301,30 @@ final class PartialBatchSender {
 
     /** The reply, unless it says that nothing was done and that is not sure. */
     private static BatchReply surely(PartialBatch partial, BatchReply reply) {
-        if (reply instanceof BatchReply.Ok
-                || reply instanceof BatchReply.Waiting
-                || partial.doubt() == PartialBatch.Doubt.NONE) {
+        if (partial.doubt() == PartialBatch.Doubt.NONE) {
             return reply;
         }
-        boolean evaluated = reply instanceof BatchReply.ConditionFailed
-                || reply instanceof BatchReply.RefreshFailed
-                || reply instanceof BatchReply.DeadlineExceeded
-                || reply instanceof BatchReply.BeforeGcThreshold
-                || reply instanceof BatchReply.LockNotAvailable
-                || reply instanceof BatchReply.Uncertain;
-        // Evaluated anew, behind whatever the earlier attempt did: had it taken effect, the batch's
-        // id would be known.
-        return evaluated && partial.doubt() == PartialBatch.Doubt.PAST
-                ? reply
-                : new BatchReply.Ambiguous("an earlier attempt was not answered");
+        boolean isSure = switch (reply) {
+            case BatchReply.Ok _, BatchReply.Waiting _ -> true;
+            // Evaluated anew, behind whatever the earlier attempt did: had it taken effect, the
+            // batch's id would be known.
+            case BatchReply.ConditionFailed _,
+                    BatchReply.RefreshFailed _,
+                    BatchReply.DeadlineExceeded _,
+                    BatchReply.BeforeGcThreshold _,
+                    BatchReply.LockNotAvailable _,
+                    BatchReply.Uncertain _ -> partial.doubt() == PartialBatch.Doubt.PAST;
+            case BatchReply.NotLeaseHolder _,
+                    BatchReply.RangeKeyMismatch _,
+                    BatchReply.WriteTooOld _,
+                    BatchReply.Unauthorized _,
+                    BatchReply.Unavailable _,
+                    BatchReply.ClockUntrusted _,
+                    BatchReply.TxnAborted _,
+                    BatchReply.Rejected _,
+                    BatchReply.Ambiguous _ -> false;
+        };
+        return isSure ? reply : new BatchReply.Ambiguous("an earlier attempt was not answered");
     }
 
     private void onNotLeaseHolder(

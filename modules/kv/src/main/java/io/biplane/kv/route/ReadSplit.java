@@ -5,6 +5,7 @@ import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.BatchHeader;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
@@ -129,13 +130,14 @@ final class ReadSplit {
                         batch.readAt(),
                         batch.uncertainTo(),
                         requests,
-                        Timestamp.MAX,
-                        // Of all reads, only a follower's depends on the epoch.
-                        batch.isHistorical() ? batch.epoch() : 0,
-                        batch.meta(),
-                        batch.locking(),
-                        batch.observed(),
-                        batch.isBackground()));
+                        new BatchHeader(
+                                Timestamp.MAX,
+                                // Of all reads, only a follower's depends on the epoch.
+                                batch.isHistorical() ? batch.epoch() : 0,
+                                batch.meta(),
+                                batch.locking(),
+                                batch.observed(),
+                                batch.isBackground())));
     }
 
     private static KvRequest piece(Item item, Span range) {
@@ -143,11 +145,7 @@ final class ReadSplit {
             Span span = item.left.orElseThrow().intersection(range);
             return new KvRequest.Scan(span, scan.maxRows() - item.rows.size(), scan.reverse());
         }
-        if (item.request instanceof KvRequest.Refresh refresh) {
-            return new KvRequest.Refresh(
-                    item.left.orElseThrow().intersection(range), refresh.since());
-        }
-        return item.request;
+        return item.request.within(item.left.orElseThrow().intersection(range));
     }
 
     /** Takes in the answer to a part. */
@@ -205,17 +203,6 @@ final class ReadSplit {
 
     /** This batch from the beginning at a later time. */
     ReadSplit again(Timestamp at) {
-        return new ReadSplit(new BatchRequest(
-                batch.tenant(),
-                batch.txn(),
-                at,
-                batch.uncertainTo().max(at),
-                batch.requests(),
-                Timestamp.MAX,
-                0,
-                batch.meta(),
-                batch.locking(),
-                List.of(),
-                batch.isBackground()));
+        return new ReadSplit(batch.readingAt(at, batch.uncertainTo().max(at)));
     }
 }

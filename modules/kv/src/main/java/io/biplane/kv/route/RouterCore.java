@@ -243,18 +243,7 @@ final class RouterCore {
             return batch;
         }
         Timestamp now = clock.now();
-        return new BatchRequest(
-                batch.tenant(),
-                batch.txn(),
-                now,
-                now.plusNanos(setup.config().maxOffsetNanos()),
-                batch.requests(),
-                Timestamp.MAX,
-                0,
-                batch.meta(),
-                batch.locking(),
-                List.of(),
-                batch.isBackground());
+        return batch.readingAt(now, now.plusNanos(setup.config().maxOffsetNanos()));
     }
 
     private void advanceSplit(Send send, long nowNanos) {

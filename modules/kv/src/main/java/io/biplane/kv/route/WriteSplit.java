@@ -31,19 +31,10 @@ final class WriteSplit {
                 Key to = range.end().compareTo(span.end()) < 0 ? range.end() : span.end();
                 byRangeStart
                         .computeIfAbsent(range.start(), start -> new ArrayList<>())
-                        .add(piece(request, new Span(from, to)));
+                        .add(request.within(new Span(from, to)));
                 from = to;
             }
         }
-    }
-
-    private static KvRequest piece(KvRequest request, Span span) {
-        if (request instanceof KvRequest.Refresh refresh) {
-            return new KvRequest.Refresh(span, refresh.since());
-        }
-        return request instanceof KvRequest.Resolve resolve
-                ? new KvRequest.Resolve(span, resolve.txn(), resolve.commitAt())
-                : request;
     }
 
     /** A key whose range must be looked up first. */

@@ -1,5 +1,7 @@
 package io.biplane.kv.server;
 
+import io.biplane.kv.api.Capability;
+
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.biplane.kv.txn;
 
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.BatchHeader;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
@@ -116,10 +117,13 @@ final class ParallelCommit {
                 at,
                 at,
                 group,
-                batch.deadline(),
-                batch.epoch(),
-                Optional.of(txn.meta),
-                batch.locking());
+                new BatchHeader(
+                        batch.deadline(),
+                        batch.epoch(),
+                        Optional.of(txn.meta),
+                        batch.locking(),
+                        List.of(),
+                        false));
         inFlight++;
         router.send(part, routed -> {
             isInDoubt |= routed.isInDoubt();

@@ -17,7 +17,7 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.config.NodeView;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.route.KvClient;
-import io.biplane.kv.server.Capability;
+import io.biplane.kv.api.Capability;
 import io.biplane.kv.server.TenantDirectory;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.AdmissionStage;
@@ -169,34 +169,21 @@ public final class Intake {
     private static long writtenBytes(BatchRequest batch) {
         long bytes = 0;
         for (KvRequest request : batch.requests()) {
-            if (request instanceof KvRequest.Put put) {
-                bytes += put.key().length() + put.value().length;
-            } else if (request instanceof KvRequest.PutIfAbsent put) {
-                bytes += put.key().length() + put.value().length;
-            } else if (request instanceof KvRequest.ConditionalPut put) {
-                bytes += put.key().length() + put.value().length;
-            } else if (request instanceof KvRequest.Ingest ingest) {
-                bytes += bytes(ingest.versions());
-            }
+            bytes += request.writtenBytes();
         }
         return bytes;
     }
 
     private static long readBytes(KvResponse response) {
-        if (response instanceof KvResponse.Value value) {
-            return value.value().map(bytes -> bytes.length).orElse(0);
-        }
-        if (response instanceof KvResponse.Rows rows) {
-            return rows.rows().stream()
-                    .mapToLong(row -> row.key().length() + row.value().length)
-                    .sum();
-        }
-        return response instanceof KvResponse.Versions page ? bytes(page.versions()) : 0;
-    }
+return switch (response) {
+case KvResponse.Value(var value) -> value.map(bytes -> bytes.length).orElse(0);
+case KvResponse.Rows(var rows, _) -> rows.stream().mapToLong(row -> row.key().length() + row.value().length).sum();
+case KvResponse.Versions page -> page.versions().stream().mapToLong(KeyVersion::bytes).sum();
+case KvResponse.Done _, KvResponse.RangeInfo _, KvResponse.Progress _, KvResponse.FeedPage _, KvResponse.TxnState _, KvResponse.IntentState _, KvResponse.Waiters _, KvResponse.Locks _ -> 0;
+};
+}
 
-    private static long bytes(List<KeyVersion> versions) {
-        return versions.stream().mapToLong(KeyVersion::bytes).sum();
-    }
+    
 
     /** One call on its way to its replica. */
     private final class Passage implements AdmissionSlot {

@@ -5,6 +5,7 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.RequestTraits.Priority;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
 
@@ -26,26 +27,18 @@ public enum WorkPriority {
     /** Classifies by keys and kind. A sender can only lower the priority of its batch. */
     public static WorkPriority of(BatchRequest batch) {
         KvRequest first = batch.requests().get(0);
-        if (isBulk(first)) {
+        Priority own = first.traits().priority();
+        if (own == Priority.LOW) {
             return LOW;
         }
         if (isOfCluster(batch) || isServerHeartbeat(batch)) {
             return BYPASS;
         }
-        boolean releasesLocks = first instanceof KvRequest.OfTxn
-                || first instanceof KvRequest.OfLocks
-                || (batch.meta().isPresent() && !batch.isLockingRead());
-        if (releasesLocks || first.isAboutRange() || isOfSystemTables(batch)) {
+        boolean releasesLocks = batch.meta().isPresent() && !batch.isLockingRead();
+        if (own == Priority.HIGH || releasesLocks || isOfSystemTables(batch)) {
             return HIGH;
         }
         return batch.isBackground() ? LOW : NORMAL;
-    }
-
-    private static boolean isBulk(KvRequest request) {
-        return request instanceof KvRequest.Export
-                || request instanceof KvRequest.Ingest
-                || request instanceof KvRequest.Revert
-                || request instanceof KvRequest.Clear;
     }
 
     private static boolean isOfCluster(BatchRequest batch) {

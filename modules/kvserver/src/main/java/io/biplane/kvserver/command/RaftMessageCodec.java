@@ -61,34 +61,52 @@ public final class RaftMessageCodec {
 
     /** Writes any message but a snapshot. */
     public static void write(ByteWriter out, RaftMessage message) {
-        out.u8(kind(message))
+        switch (message) {
+            case AppendRequest m -> writeAppend(head(out, APPEND_REQUEST, m), m);
+            case AppendReply m -> head(out, APPEND_REPLY, m).varint(m.matchIndex());
+            case Heartbeat m ->
+                head(out, HEARTBEAT, m)
+                        .varint(m.commitIndex())
+                        .varint(m.readSequence())
+                        .signedVarint(m.sentAtNanos())
+                        .bool(m.isQuiesce());
+            case HeartbeatReply m ->
+                head(out, HEARTBEAT_REPLY, m)
+                        .varint(m.readSequence())
+                        .signedVarint(m.sentAtNanos());
+            case AppendRejection m ->
+                head(out, APPEND_REJECTION, m)
+                        .varint(m.rejectedIndex())
+                        .varint(m.hintIndex())
+                        .varint(m.hintTerm());
+            case PreVoteRequest m ->
+                head(out, PRE_VOTE_REQUEST, m).varint(m.lastLogIndex()).varint(m.lastLogTerm());
+            case PreVoteReply m -> write(head(out, PRE_VOTE_REPLY, m).bool(m.granted()), m.known());
+            case VoteRequest m ->
+                head(out, VOTE_REQUEST, m)
+                        .varint(m.lastLogIndex())
+                        .varint(m.lastLogTerm())
+                        .bool(m.isTransfer());
+            case VoteReply m -> write(head(out, VOTE_REPLY, m).bool(m.granted()), m.known());
+            case ReadIndexRequest m -> head(out, READ_INDEX_REQUEST, m).varint(m.requestId());
+            case ReadIndexReply m ->
+                head(out, READ_INDEX_REPLY, m).varint(m.requestId()).varint(m.index());
+            case TimeoutNow m -> head(out, TIMEOUT_NOW, m);
+            case Fortify m -> head(out, FORTIFY, m);
+            case FortifyReply m -> head(out, FORTIFY_REPLY, m).varint(m.epoch());
+            case Defortify m -> head(out, DEFORTIFY, m);
+            case Wake m -> head(out, WAKE, m);
+            case CommitRequest m -> head(out, COMMIT_REQUEST, m);
+            case InstallSnapshot _ ->
+                throw new InvariantViolation("a snapshot travels in parts, not as a message");
+        }
+    }
+
+    private static ByteWriter head(ByteWriter out, int kind, RaftMessage message) {
+        return out.u8(kind)
                 .varint(message.from().value())
                 .varint(message.to().value())
                 .varint(message.term());
-        if (message instanceof AppendRequest append) {
-            writeAppend(out, append);
-        } else if (message instanceof Heartbeat beat) {
-            out.varint(beat.commitIndex())
-                    .varint(beat.readSequence())
-                    .signedVarint(beat.sentAtNanos())
-                    .bool(beat.isQuiesce());
-        } else if (message instanceof HeartbeatReply reply) {
-            out.varint(reply.readSequence()).signedVarint(reply.sentAtNanos());
-        } else if (message instanceof AppendReply reply) {
-            out.varint(reply.matchIndex());
-        } else if (message instanceof AppendRejection rejection) {
-            out.varint(rejection.rejectedIndex())
-                    .varint(rejection.hintIndex())
-                    .varint(rejection.hintTerm());
-        } else if (message instanceof ReadIndexRequest request) {
-            out.varint(request.requestId());
-        } else if (message instanceof ReadIndexReply reply) {
-            out.varint(reply.requestId()).varint(reply.index());
-        } else if (message instanceof FortifyReply reply) {
-            out.varint(reply.epoch());
-        } else {
-            writeVote(out, message);
-        }
     }
 
     private static void writeAppend(ByteWriter out, AppendRequest append) {
@@ -101,65 +119,8 @@ public final class RaftMessageCodec {
         }
     }
 
-    private static void writeVote(ByteWriter out, RaftMessage message) {
-        if (message instanceof PreVoteRequest request) {
-            out.varint(request.lastLogIndex()).varint(request.lastLogTerm());
-        } else if (message instanceof PreVoteReply reply) {
-            out.bool(reply.granted());
-            write(out, reply.known());
-        } else if (message instanceof VoteRequest request) {
-            out.varint(request.lastLogIndex())
-                    .varint(request.lastLogTerm())
-                    .bool(request.isTransfer());
-        } else if (message instanceof VoteReply reply) {
-            out.bool(reply.granted());
-            write(out, reply.known());
-        }
-    }
-
     private static void write(ByteWriter out, CommittedEntry known) {
         out.varint(known.index()).varint(known.term());
-    }
-
-    private static int kind(RaftMessage message) {
-        if (message instanceof AppendRequest) {
-            return APPEND_REQUEST;
-        } else if (message instanceof AppendReply) {
-            return APPEND_REPLY;
-        } else if (message instanceof Heartbeat) {
-            return HEARTBEAT;
-        } else if (message instanceof HeartbeatReply) {
-            return HEARTBEAT_REPLY;
-        } else if (message instanceof AppendRejection) {
-            return APPEND_REJECTION;
-        } else if (message instanceof PreVoteRequest) {
-            return PRE_VOTE_REQUEST;
-        } else if (message instanceof PreVoteReply) {
-            return PRE_VOTE_REPLY;
-        } else if (message instanceof VoteRequest) {
-            return VOTE_REQUEST;
-        } else if (message instanceof VoteReply) {
-            return VOTE_REPLY;
-        } else if (message instanceof ReadIndexRequest) {
-            return READ_INDEX_REQUEST;
-        } else if (message instanceof ReadIndexReply) {
-            return READ_INDEX_REPLY;
-        } else if (message instanceof TimeoutNow) {
-            return TIMEOUT_NOW;
-        } else if (message instanceof Fortify) {
-            return FORTIFY;
-        } else if (message instanceof FortifyReply) {
-            return FORTIFY_REPLY;
-        } else if (message instanceof Defortify) {
-            return DEFORTIFY;
-        } else if (message instanceof Wake) {
-            return WAKE;
-        } else if (message instanceof CommitRequest) {
-            return COMMIT_REQUEST;
-        } else if (message instanceof InstallSnapshot) {
-            throw new InvariantViolation("a snapshot travels in parts, not as a message");
-        }
-        throw InvariantViolation.noCase(message);
     }
 
     /** Reads what {@link #write(ByteWriter, RaftMessage)} wrote. */

@@ -1,6 +1,7 @@
 package io.biplane.kvserver.evaluate;
 
 import io.biplane.base.id.RangeId;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -135,7 +136,7 @@ public final class BatchEvaluator {
             }
             return paged instanceof KvRequest.Export export
                     ? export(export, page, batch.readAt())
-                    : writePage(batch, page, now);
+                    : writePage(batch, paged, page, now);
         }
         if (batch.laysIntents()) {
             return stage(batch, now);
@@ -170,7 +171,8 @@ public final class BatchEvaluator {
         return new Evaluation(new BatchReply.Ok(List.of(versions), upTo), Optional.empty(), upTo);
     }
 
-    private Evaluation writePage(BatchRequest batch, Pages page, Timestamp now) {
+    private Evaluation writePage(
+            BatchRequest batch, KvRequest.Paged request, Pages page, Timestamp now) {
         Optional<BatchReply.Ok> first = records.find(batch.txn());
         if (first.isPresent()) {
             return new Evaluation(first.get(), Optional.empty(), first.get().at());
@@ -185,32 +187,35 @@ public final class BatchEvaluator {
         }
         WriteBatch.Builder effect = WriteBatch.builder();
         KvResponse.Progress progress = page.done();
-        KvRequest request = batch.requests().get(0);
-        if (request instanceof KvRequest.Ingest ingest) {
-            failure = page.ingest(ingest, at, effect);
-        } else if (request instanceof KvRequest.Fence fence) {
-            fences.raise(fence, effect);
-        } else if (request instanceof KvRequest.Revert revert) {
-            failure = garbage.refusal(revert.to());
-            progress = page.revert(revert, effect);
-            if (revert.historyFrom().isAfter(garbage.threshold())) {
-                effect.collectGarbage(page.span(), revert.historyFrom());
+        switch (request) {
+            case KvRequest.Ingest ingest -> failure = page.ingest(ingest, at, effect);
+            case KvRequest.Fence fence -> fences.raise(fence, effect);
+            case KvRequest.Revert revert -> {
+                failure = garbage.refusal(revert.to());
+                progress = page.revert(revert, effect);
+                if (revert.historyFrom().isAfter(garbage.threshold())) {
+                    effect.collectGarbage(page.span(), revert.historyFrom());
+                }
             }
-        } else if (request instanceof KvRequest.Clear clear) {
-            if (clear.collectedUpTo().isAfter(garbage.threshold())) {
-                KvResponse notYet =
-                        new KvResponse.Progress(Optional.of(page.span().start()));
-                return new Evaluation(new BatchReply.Ok(List.of(notYet), at), Optional.empty(), at);
+            case KvRequest.Clear clear -> {
+                if (clear.collectedUpTo().isAfter(garbage.threshold())) {
+                    KvResponse notYet =
+                            new KvResponse.Progress(Optional.of(page.span().start()));
+                    return new Evaluation(
+                            new BatchReply.Ok(List.of(notYet), at), Optional.empty(), at);
+                }
+                if (clear.raisesThreshold()) {
+                    effect.clear(page.span()).collectGarbage(page.span(), at);
+                } else if (isClosing || garbage.isProtected() || fences.isRaised(clear.span())) {
+                    // A rangefeed, now or from the protected time, must see the rows go. A failover
+                    // protects its fenced ranges, which learn that only at their next look.
+                    progress = page.deleteAll(at, effect);
+                } else {
+                    effect.clear(page.span());
+                }
             }
-            if (clear.raisesThreshold()) {
-                effect.clear(page.span()).collectGarbage(page.span(), at);
-            } else if (isClosing || garbage.isProtected() || fences.isRaised(clear.span())) {
-                // A rangefeed, now or from the protected time, must see the rows go. A failover
-                // protects its fenced ranges, which learn that only at their next look.
-                progress = page.deleteAll(at, effect);
-            } else {
-                effect.clear(page.span());
-            }
+            case KvRequest.Export _, KvRequest.Feed _, KvRequest.QueryLocks _ ->
+                throw new InvariantViolation("a read is evaluated as a write");
         }
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());

@@ -71,13 +71,7 @@ public final class GarbageCollection {
         }
         Timestamp oldest = older(Timestamp.MAX, batch.readAt());
         for (KvRequest request : batch.requests()) {
-            if (request instanceof KvRequest.Refresh refresh) {
-                oldest = older(oldest, refresh.since());
-            } else if (request instanceof KvRequest.Export export) {
-                oldest = older(oldest, export.after());
-            } else if (request instanceof KvRequest.Clear clear) {
-                oldest = older(oldest, clear.collectedUpTo());
-            }
+            oldest = older(oldest, request.oldestNeeded());
         }
         return oldest;
     }

@@ -4,6 +4,7 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.keys.Keyspace;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,25 +73,24 @@ public final class Latches {
 
     /** Enters a batch with the spans its requests touch. */
     public Entered enter(BatchRequest batch) {
-        if (batch.requests().get(0) instanceof KvRequest.Feed) {
-            return enter(
-                    List.of(), List.of()); // the closed timestamp accounts for writes in flight
-        }
-        if (batch.requests().get(0) instanceof KvRequest.OfLocks) {
-            return enter(List.of(), List.of());
-        }
         List<Span> reads = new ArrayList<>();
         List<Span> writes = new ArrayList<>();
+        boolean blocksOthers = true;
         for (KvRequest request : batch.requests()) {
-            Span span = request instanceof KvRequest.OfRecord ofRecord
-                    ? TxnRecords.latch(ofRecord.txn())
-                    : request.span();
-            (request.isRead() ? reads : writes).add(span);
+            switch (request.traits().latch()) {
+                case NONE -> {}
+                case READ -> reads.add(request.span());
+                case WAIT_ONLY -> {
+                    reads.add(request.span());
+                    blocksOthers = false;
+                }
+                case WRITE -> writes.add(request.span());
+                case TXN_RECORD ->
+                    writes.add(TxnRecords.latch(((KvRequest.OfRecord) request).txn()));
+                case RANGE -> writes.add(Keyspace.ALL);
+            }
         }
-        // An export waits for earlier writes, but later ones do not wait for it: the timestamp
-        // cache
-        // has its read time, so they lie above that.
-        return enter(reads, writes, !(batch.requests().get(0) instanceof KvRequest.Export));
+        return enter(reads, writes, blocksOthers);
     }
 
     /** Enters somebody who reads and writes these spans. */

@@ -1,6 +1,5 @@
 package io.biplane.kvserver.evaluate;
 
-import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -13,6 +12,8 @@ import io.biplane.storage.engine.ScanLimits;
 import io.biplane.storage.engine.ScanResult;
 import io.biplane.storage.engine.Version;
 import io.biplane.storage.engine.WriteBatch;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,42 +81,31 @@ final class Pass {
 
     /** Does one request; the failure ends the batch. */
     Optional<BatchReply> run(KvRequest request) {
-        if (request instanceof KvRequest.Get get) {
-            return get(get.key());
-        }
-        if (request instanceof KvRequest.Scan scan) {
-            return scan(scan);
-        }
-        if (request instanceof KvRequest.Refresh refresh) {
-            return refresh(refresh);
-        }
-        if (request instanceof KvRequest.Put put) {
-            return put(put.key(), Optional.of(put.value()));
-        }
-        if (request instanceof KvRequest.Delete delete) {
-            return put(delete.key(), Optional.empty());
-        }
-        if (request instanceof KvRequest.PutIfAbsent put) {
-            Optional<byte[]> actual = newest(put.key());
-            return actual.isEmpty()
-                    ? put(put.key(), Optional.of(put.value()))
-                    : Optional.of(new BatchReply.ConditionFailed(put.key(), actual));
-        }
-        if (request instanceof KvRequest.ConditionalPut put) {
-            Optional<byte[]> actual = newest(put.key());
-            boolean same = actual.isPresent() && Arrays.equals(actual.get(), put.expected());
-            return same
-                    ? put(put.key(), Optional.of(put.value()))
-                    : Optional.of(new BatchReply.ConditionFailed(put.key(), actual));
-        }
-        Invariant.check(
-                !(request instanceof KvRequest.Admin
-                        || request instanceof KvRequest.RangeStats
-                        || request instanceof KvRequest.OfTxn
-                        || request instanceof KvRequest.OfLocks
-                        || request instanceof KvRequest.Paged),
-                "a request that must be alone is evaluated with others");
-        throw InvariantViolation.noCase(request.getClass());
+        return switch (request) {
+            case KvRequest.Get(Key key) -> get(key);
+            case KvRequest.Scan scan -> scan(scan);
+            case KvRequest.Refresh refresh -> refresh(refresh);
+            case KvRequest.Put(Key key, byte[] value) -> put(key, Optional.of(value));
+            case KvRequest.Delete(Key key) -> put(key, Optional.empty());
+            case KvRequest.PutIfAbsent(Key key, byte[] value) -> putIf(key, null, value);
+            case KvRequest.ConditionalPut(Key key, byte[] expected, byte[] value) ->
+                putIf(key, expected, value);
+            case KvRequest.Admin _,
+                    KvRequest.RangeStats _,
+                    KvRequest.OfTxn _,
+                    KvRequest.OfLocks _,
+                    KvRequest.Paged _ ->
+                throw new InvariantViolation(
+                        "a request that must be alone is evaluated with others");
+        };
+    }
+
+    /** @param expected null if the key must have no value */
+    private Optional<BatchReply> putIf(Key key, byte @Nullable [] expected, byte[] value) {
+        Optional<byte[]> actual = newest(key);
+        return Arrays.equals(actual.orElse(null), expected)
+                ? put(key, Optional.of(value))
+                : Optional.of(new BatchReply.ConditionFailed(key, actual));
     }
 
     private Optional<BatchReply> done(KvResponse response) {

@@ -41,30 +41,32 @@ final class TxnCommands {
     Evaluation evaluate(BatchRequest batch, Timestamp now) {
         WriteBatch.Builder effect = WriteBatch.builder();
         List<KvResponse> responses = new ArrayList<>();
-        for (KvRequest request : batch.requests()) {
-            if (request instanceof KvRequest.Resolve resolve) {
-                resolve(resolve, effect);
+        for (KvRequest part : batch.requests()) {
+if (!(part instanceof KvRequest.OfTxn request) || (request instanceof KvRequest.OfRecord && batch.requests().size() > 1)) {
+return Evaluation.failed(new BatchReply.Rejected("a request about a transaction cannot share its batch with " + part.getClass().getSimpleName()));
+}
+switch (request) {
+case KvRequest.Resolve resolve -> {
+resolve(resolve, effect);
                 responses.add(KvResponse.Done.INSTANCE);
-            } else if (request instanceof KvRequest.QueryIntent query) {
-                // The next lease must start above it, as above a read.
+}
+case KvRequest.QueryIntent query -> {
+// The next lease must start above it, as above a read.
                 Optional<BatchReply> refused = refusal.apply(query.at());
                 if (refused.isPresent()) {
                     return Evaluation.failed(refused.get());
                 }
                 responses.add(new KvResponse.IntentState(findOrPrevent(query, effect)));
-            } else if (request instanceof KvRequest.OfRecord command
-                    && batch.requests().size() == 1) {
-                TxnRecord before = records.get(command.txn(), now);
+}
+case KvRequest.OfRecord command -> {
+TxnRecord before = records.get(command.txn(), now);
                 TxnRecord after = next(before, command, now);
                 if (!after.equals(before)) {
                     records.put(after, effect);
                 }
                 responses.add(new KvResponse.TxnState(after));
-            } else {
-                return Evaluation.failed(new BatchReply.Rejected(
-                        "a request about a transaction cannot share its batch with "
-                                + request.getClass().getSimpleName()));
-            }
+}
+}
         }
         return Evaluation.of(new BatchReply.Ok(responses, now), effect.build());
     }
@@ -73,26 +75,16 @@ final class TxnCommands {
         if (record.isFinal()) {
             return request instanceof KvRequest.Forget ? record.resolved() : record;
         }
-        if (request instanceof KvRequest.Heartbeat) {
-            return record.activeAt(now);
-        }
-        if (request instanceof KvRequest.Push push) {
-            boolean isPending = record.status() == TxnRecord.Status.PENDING;
-            return isPending && (push.force() || record.isExpired(now)) ? record.aborted() : record;
-        }
-        if (request instanceof KvRequest.End end) {
-            // The coordinator may abort a staging transaction: it has not reported success.
-            if (end.commitAt().isZero()) {
-                return record.aborted();
-            }
-            return isStagedAt(record, end.commitAt()) ? record.committed() : record;
-        }
-        if (request instanceof KvRequest.Recover recover
-                && isStagedAt(record, recover.stagedAt())) {
-            return recover.isCommitted() ? record.committed() : record.aborted();
-        }
-        return record;
-    }
+        return switch (request) {
+case KvRequest.Heartbeat _ -> record.activeAt(now);
+case KvRequest.Push(_, boolean force) -> record.status() == TxnRecord.Status.PENDING && (force || record.isExpired(now)) ? record.aborted() : record;
+// The coordinator may abort a staging transaction: it has not reported success.
+case KvRequest.End(_, Timestamp at) when at.isZero() -> record.aborted();
+case KvRequest.End(_, Timestamp at) -> isStagedAt(record, at) ? record.committed() : record;
+case KvRequest.Recover(_, Timestamp at, boolean isCommitted) when isStagedAt(record, at) -> isCommitted ? record.committed() : record.aborted();
+case KvRequest.Recover _, KvRequest.Stage _, KvRequest.Forget _ -> record;
+};
+}
 
     private static boolean isStagedAt(TxnRecord record, Timestamp at) {
         return record.status() == TxnRecord.Status.STAGING && record.at().equals(at);

@@ -54,7 +54,7 @@ public final class GossipWire {
                 readSender(in),
                 readRecords(in),
                 in.list(9, () -> new Seen(new NodeId(in.varint32()), in.i64())),
-                in.atEnd() ? List.of() : readStores(in));
+                readStores(in));
     }
 
     private static List<StoreCapacity> readStores(WireReader in) {

@@ -183,11 +183,6 @@ public final class SimulationInvariants implements ReplicaObserver {
         return watch(range).raft.holdsAllCommitted(new ReplicaId(replicaId));
     }
 
-    /** Highest index of an acknowledged write of a range, 0 if there was none. */
-    public long acknowledgedIndex(RangeId range) {
-        return watch(range).acknowledgedIndex;
-    }
-
     /**
      * The range as it is now, wherever that was applied first; empty while it is as it was when the
      * cluster began.
@@ -284,24 +279,25 @@ public final class SimulationInvariants implements ReplicaObserver {
             watch.effectiveIndex = entry.entry().index();
             onCommit.accept(command.batch());
         }
-        if (command.trigger() instanceof Trigger.NewDescriptor change) {
-            watch.sees(change.descriptor());
-            watch.reconfigured.add(command.leaseSequence());
-        }
-        if (command.trigger() instanceof Trigger.EnforceSplit change) {
-            watch.sees(change.descriptor());
-        }
-        if (command.trigger() instanceof Trigger.Split split
-                && !split.right()
+        switch (command.trigger()) {
+            case Trigger.None _ -> {}
+            case Trigger.NewDescriptor(var descriptor) -> {
+                watch.sees(descriptor);
+                watch.reconfigured.add(command.leaseSequence());
+            }
+            case Trigger.EnforceSplit(var descriptor) -> watch.sees(descriptor);
+            case Trigger.Split split -> {
+                if (!split.right()
                         .id()
                         .equals(rightHalves.get(split.right().span().start()))) {
-            onFirstApplied(split, watch, entry.entry().index());
-        }
-        if (command.trigger() instanceof Trigger.NewLease change) {
-            watch.sequences.put(node, change.lease().sequence());
-            boolean isHandedOver =
-                    command.id().node() != change.lease().holder().value();
-            beginsLease(range, watch, change.lease(), isHandedOver);
+                    onFirstApplied(split, watch, entry.entry().index());
+                }
+            }
+            case Trigger.NewLease(Lease lease) -> {
+                watch.sequences.put(node, lease.sequence());
+                boolean isHandedOver = command.id().node() != lease.holder().value();
+                beginsLease(range, watch, lease, isHandedOver);
+            }
         }
     }
 

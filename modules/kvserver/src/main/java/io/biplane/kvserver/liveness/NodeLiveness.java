@@ -465,12 +465,10 @@ public final class NodeLiveness extends AbstractBehavior<NodeLiveness.Command> {
     private Behavior<Command> onAnswered(Answered answered) {
         Pending purpose = pending.remove(answered.answer().requestId());
         BatchReply reply = answered.answer().reply();
-        if (purpose instanceof Heartbeat heartbeat) {
-            onHeartbeat(heartbeat, reply);
-        } else if (purpose instanceof Change change) {
-            onChange(change, reply);
-        } else {
-            onLoaded(reply);
+        switch (purpose) {
+            case Heartbeat heartbeat -> onHeartbeat(heartbeat, reply);
+            case Change change -> onChange(change, reply);
+            case LoadAll _ -> onLoaded(reply);
         }
         return this;
     }

@@ -14,8 +14,6 @@ import io.biplane.kvserver.liveness.SupportView.Support;
 final class SupportRecord {
     private static final String NAME = "store-liveness";
     private static final int FORMAT = 2;
-    /** From here on with the end of the support that was asked for. */
-    private static final int FORMAT_WITH_ASKED = 2;
 
     /** Node, epoch, expiration. */
     private static final int SUPPORT_BYTES = 24;
@@ -46,9 +44,9 @@ final class SupportRecord {
     /** What was received is not kept, and which epoch the process began with is over. */
     static SupportCore decode(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
-        int format = in.version(FORMAT);
+        in.version(FORMAT);
         long epoch = in.i64();
-        Timestamp askedUntil = format >= FORMAT_WITH_ASKED ? in.timestamp() : Timestamp.ZERO;
+        Timestamp askedUntil = in.timestamp();
         Promises given = Promises.NONE;
         for (int left = in.count32(SUPPORT_BYTES); left > 0; left--) {
             given = given.with(new NodeId(in.i32()), new Support(in.i64(), in.timestamp()));

@@ -41,10 +41,9 @@ final class LogState {
     }
 
     LogState apply(LogEvent event) {
-        if (event instanceof LogEvent.LogWritten written) {
-            onWritten(written);
-        } else if (event instanceof LogEvent.LogCompacted compacted) {
-            onCompacted(compacted);
+        switch (event) {
+            case LogEvent.LogWritten written -> onWritten(written);
+            case LogEvent.LogCompacted compacted -> onCompacted(compacted);
         }
         return this;
     }

@@ -75,8 +75,7 @@ public final class Members {
      * CockroachDB {@code CheckCanReceiveLease}.
      */
     public static boolean mayBeGivenTheLease(ReplicaDescriptor replica) {
-        return replica.type() == ReplicaDescriptor.Type.VOTER
-                || replica.type() == ReplicaDescriptor.Type.VOTER_INCOMING;
+        return replica.type().votesInNew();
     }
 
     /** With a learner on {@code node}. */

@@ -85,8 +85,4 @@ public record KvNodeConfig(
     public KvNodeConfig with(ReplicaObserver newObserver) {
         return new KvNodeConfig(ids, cluster, settings, version, engine, newObserver);
     }
-
-    public KvNodeConfig withEngine(Function<Disk, Engine> newEngine) {
-        return new KvNodeConfig(ids, cluster, settings, version, newEngine, observer);
-    }
 }

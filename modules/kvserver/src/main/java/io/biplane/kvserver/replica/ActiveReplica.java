@@ -454,19 +454,23 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     private void onEffect(AppliedEntry applied) {
         Trigger trigger = applied.command().orElseThrow().trigger();
         boolean isNews = applied.entry().index() > appliedBefore;
-        if (trigger instanceof Trigger.NewLease change) {
-            leasing.meets(change.lease(), applied.entry().index() <= inheritedIndex);
-            onLease(change.lease(), isNews);
-        } else if (trigger instanceof Trigger.NewDescriptor change) {
-            onDescriptor(change.descriptor(), isNews);
-        } else if (trigger instanceof Trigger.Split split) {
-            splitter.onApplied(split, applied.command().orElseThrow().id());
-            requests.onSplit(split.right());
-            reporter.available(split.left());
-            proposer.onGeneration(split.left().generation());
-        } else if (trigger instanceof Trigger.EnforceSplit change) {
-            reporter.available(change.descriptor());
-            proposer.onGeneration(change.descriptor().generation());
+        switch (trigger) {
+            case Trigger.NewLease change -> {
+                leasing.meets(change.lease(), applied.entry().index() <= inheritedIndex);
+                onLease(change.lease(), isNews);
+            }
+            case Trigger.NewDescriptor change -> onDescriptor(change.descriptor(), isNews);
+            case Trigger.Split split -> {
+                splitter.onApplied(split, applied.command().orElseThrow().id());
+                requests.onSplit(split.right());
+                reporter.available(split.left());
+                proposer.onGeneration(split.left().generation());
+            }
+            case Trigger.EnforceSplit change -> {
+                reporter.available(change.descriptor());
+                proposer.onGeneration(change.descriptor().generation());
+            }
+            case Trigger.None _ -> {}
         }
     }
 

@@ -130,19 +130,24 @@ final class LeaseMoves {
 
     /** Does what the advice says, unless it is under way. */
     void pursue(LeaseAdvice advice) {
-        if (advice instanceof LeaseAdvice.Serve serve) {
-            serve.renewal()
-                    .filter(next ->
-                            isNewSequence(next) || !Buggify.at(BuggifyPoint.LEASE_RENEWED_LATE))
-                    .ifPresent(this::take);
-        } else if (advice instanceof LeaseAdvice.Acquire acquire) {
-            take(acquire.next());
-        } else if (advice instanceof LeaseAdvice.BumpEpoch bump) {
-            if (mayAsk()) {
-                context.node().ports().liveness().bumpEpoch(bump.node(), bump.epoch());
+        switch (advice) {
+            case LeaseAdvice.Serve serve ->
+                serve.renewal()
+                        .filter(next ->
+                                isNewSequence(next) || !Buggify.at(BuggifyPoint.LEASE_RENEWED_LATE))
+                        .ifPresent(this::take);
+            case LeaseAdvice.Acquire acquire -> take(acquire.next());
+            case LeaseAdvice.BumpEpoch bump -> {
+                if (mayAsk()) {
+                    context.node().ports().liveness().bumpEpoch(bump.node(), bump.epoch());
+                }
             }
-        } else if (advice instanceof LeaseAdvice.HeartbeatFirst && mayAsk()) {
-            context.node().ports().liveness().heartbeat();
+            case LeaseAdvice.HeartbeatFirst _ -> {
+                if (mayAsk()) {
+                    context.node().ports().liveness().heartbeat();
+                }
+            }
+            case LeaseAdvice.Refuse _ -> {}
         }
     }
 

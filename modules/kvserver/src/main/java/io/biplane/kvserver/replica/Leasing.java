@@ -301,10 +301,6 @@ final class Leasing {
         return successor.isPresent() && !isMine(successor.get());
     }
 
-    Optional<NodeId> transferTarget() {
-        return successor.filter(next -> !isMine(next)).map(Lease::holder);
-    }
-
     /**
      * Gives the lease up in favour of {@code target}: from now on nothing is served under it.
      *

@@ -1,5 +1,6 @@
 package io.biplane.kvserver.replica;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -138,12 +139,11 @@ final class RangeSplitter {
     }
 
     private void enforce(RangeDescriptor range, KvRequest.Admin request, Latched latched) {
-        Timestamp until = Timestamp.ZERO;
-        if (request instanceof KvRequest.Split split) {
-            until = split.enforcedUntil().isZero()
-                    ? range.splitEnforcedUntil()
-                    : split.enforcedUntil();
-        }
+        Timestamp until = switch (request) {
+case KvRequest.Split(_, Timestamp asked) -> asked.isZero() ? range.splitEnforcedUntil() : asked;
+case KvRequest.Unsplit _ -> Timestamp.ZERO;
+case KvRequest.Relocation _ -> throw new InvariantViolation("a relocation is evaluated as a split");
+};
         if (until.equals(range.splitEnforcedUntil())) {
             finish(latched, done());
         } else {

@@ -19,7 +19,6 @@ import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.config.KvCostModel;
-import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.route.FollowerReads;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kvserver.apply.ApplyOutcome;
@@ -313,11 +312,9 @@ final class Requests {
     }
 
     private void enter(Replica.Execute execute) {
-        Latches.Entered entered = execute.batch().requests().get(0) instanceof KvRequest.Admin
-                ? latches.enter(List.of(), List.of(Keyspace.ALL))
-                : needsNoLease(execute.batch())
-                        ? latches.enter(List.of(), List.of())
-                        : latches.enter(execute.batch());
+        Latches.Entered entered = needsNoLease(execute.batch())
+                ? latches.enter(List.of(), List.of())
+                : latches.enter(execute.batch());
         waiting.put(entered.ticket(), execute);
         evaluator.onQueued(execute.batch());
         if (context.services().isTracing()) {
@@ -661,10 +658,6 @@ final class Requests {
             deadline = Math.min(deadline, each.untilNanos());
         }
         return deadline;
-    }
-
-    boolean hasParked() {
-        return !parked.isEmpty();
     }
 
     /** The replica leaves: everybody has to look elsewhere. */

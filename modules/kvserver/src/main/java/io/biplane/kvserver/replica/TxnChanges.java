@@ -3,6 +3,7 @@ package io.biplane.kvserver.replica;
 import io.biplane.base.id.RangeId;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.TxnId;
 import io.biplane.kvserver.change.KvServerChange;
 
 import org.jspecify.annotations.NullMarked;
@@ -16,16 +17,16 @@ final class TxnChanges {
 
     /** The change that a batch made, given that its effect was applied. */
     static Optional<KvServerChange> of(BatchRequest batch, RangeId range) {
-        KvRequest request = batch.requests().get(0);
-        if (request instanceof KvRequest.Stage stage) {
-            return Optional.of(new KvServerChange.TxnStaged(stage.txn().id(), range));
+        if (!(batch.requests().get(0) instanceof KvRequest.OfRecord request)) {
+            return Optional.empty();
         }
-        if (request instanceof KvRequest.Push push) {
-            return Optional.of(new KvServerChange.TxnPushed(push.txn().id(), range));
-        }
-        return request instanceof KvRequest.Recover recover
-                ? Optional.of(new KvServerChange.TxnRecovered(
-                        recover.txn().id(), range, recover.isCommitted()))
-                : Optional.empty();
+        TxnId txn = request.txn().id();
+        return switch (request) {
+            case KvRequest.Stage _ -> Optional.of(new KvServerChange.TxnStaged(txn, range));
+            case KvRequest.Push _ -> Optional.of(new KvServerChange.TxnPushed(txn, range));
+            case KvRequest.Recover recover ->
+                Optional.of(new KvServerChange.TxnRecovered(txn, range, recover.isCommitted()));
+            case KvRequest.Heartbeat _, KvRequest.End _, KvRequest.Forget _ -> Optional.empty();
+        };
     }
 }

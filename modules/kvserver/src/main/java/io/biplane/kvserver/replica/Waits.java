@@ -163,14 +163,15 @@ final class Waits {
     }
 
     private KvResponse respond(KvRequest.OfLocks request, Span range) {
-        if (request instanceof KvRequest.Probe probe) {
-            return new KvResponse.Waiters(dependents.exchange(probe, context.nowNanos()));
-        }
-        Span span = request.span();
-        return new KvResponse.Locks(
-                context.range(),
-                table.describe(span, context.nowNanos()),
-                range.contains(span) ? Optional.empty() : Optional.of(range.end()));
+        return switch (request) {
+            case KvRequest.Probe probe ->
+                new KvResponse.Waiters(dependents.exchange(probe, context.nowNanos()));
+            case KvRequest.QueryLocks(Span span) ->
+                new KvResponse.Locks(
+                        context.range(),
+                        table.describe(span, context.nowNanos()),
+                        range.contains(span) ? Optional.empty() : Optional.of(range.end()));
+        };
     }
 
     private Evaluation lock(BatchEvaluator evaluator, BatchRequest batch, Timestamp now) {

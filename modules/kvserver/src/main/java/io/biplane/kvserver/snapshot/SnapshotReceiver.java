@@ -93,14 +93,17 @@ final class SnapshotReceiver {
     // ---- what comes in
 
     void onMessage(SnapshotMessage message, long nowNanos) {
-        if (message instanceof Offer offer) {
-            onOffer(offer, nowNanos);
-        } else if (message instanceof Part || message instanceof Queued) {
-            onSenderActive(message, nowNanos);
-        } else if (message instanceof Abandon abandon) {
-            line.remove(abandon.id());
-            underWay = underWay.filter(assembly -> !assembly.offer.id().equals(abandon.id()));
-            begin(nowNanos);
+        switch (message) {
+            case Offer offer -> onOffer(offer, nowNanos);
+            case Part _, Queued _ -> onSenderActive(message, nowNanos);
+            case Abandon abandon -> {
+                line.remove(abandon.id());
+                underWay = underWay.filter(assembly -> !assembly.offer.id().equals(abandon.id()));
+                begin(nowNanos);
+            }
+            case SnapshotMessage.Accepted _,
+                    SnapshotMessage.Received _,
+                    SnapshotMessage.Refused _ -> {} // for the sender
         }
     }
 

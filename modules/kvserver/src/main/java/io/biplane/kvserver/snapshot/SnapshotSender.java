@@ -166,12 +166,14 @@ final class SnapshotSender {
     private void onReply(Transfer transfer, SnapshotMessage reply, long nowNanos) {
         transfer.window.heard(nowNanos - transfer.heardAtNanos);
         transfer.heardAtNanos = nowNanos;
-        if (reply instanceof Accepted) {
-            transfer.isAccepted = true;
-        } else if (reply instanceof Received received) {
-            onReceived(transfer, received.count());
-        } else if (reply instanceof Refused refused) {
-            fail(transfer, refused.reason(), nowNanos);
+        switch (reply) {
+            case Accepted _ -> transfer.isAccepted = true;
+            case Received received -> onReceived(transfer, received.count());
+            case Refused refused -> fail(transfer, refused.reason(), nowNanos);
+            case SnapshotMessage.Queued _,
+                    SnapshotMessage.Offer _,
+                    SnapshotMessage.Part _,
+                    SnapshotMessage.Abandon _ -> {}
         }
     }
 

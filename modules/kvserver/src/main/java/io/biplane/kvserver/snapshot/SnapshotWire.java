@@ -5,7 +5,6 @@ import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.codec.RecordFormat;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
@@ -48,41 +47,22 @@ public final class SnapshotWire {
 
     private static void write(Parcel parcel, WireWriter out) {
         out.varint(parcel.from().value()).varint(parcel.to().value()).timestamp(parcel.sentAt());
-        SnapshotMessage message = parcel.message();
-        TransferId id = message.id();
-        out.u8(kind(message))
-                .varint(id.from().value())
-                .signedVarint(id.incarnation())
-                .varint(id.number());
-        if (message instanceof Offer offer) {
-            write(offer, out);
-        } else if (message instanceof Part part) {
-            out.varint(part.number());
-            WriteBatchCodec.write(out, part.content());
-        } else if (message instanceof Received received) {
-            out.varint(received.count());
-        } else if (message instanceof Refused refused) {
-            out.text(refused.reason());
+        TransferId id = parcel.message().id();
+        switch (parcel.message()) {
+            case Offer offer -> write(offer, head(out, OFFER, id));
+            case Queued _ -> head(out, QUEUED, id);
+            case Accepted _ -> head(out, ACCEPTED, id);
+            case Part part ->
+                WriteBatchCodec.write(head(out, PART, id).varint(part.number()), part.content());
+            case Received received -> head(out, RECEIVED, id).varint(received.count());
+            case Refused refused -> head(out, REFUSED, id).text(refused.reason());
+            case Abandon _ -> head(out, ABANDON, id);
         }
     }
 
-    private static int kind(SnapshotMessage message) {
-        if (message instanceof Offer) {
-            return OFFER;
-        } else if (message instanceof Queued) {
-            return QUEUED;
-        } else if (message instanceof Accepted) {
-            return ACCEPTED;
-        } else if (message instanceof Part) {
-            return PART;
-        } else if (message instanceof Received) {
-            return RECEIVED;
-        } else if (message instanceof Refused) {
-            return REFUSED;
-        } else if (message instanceof Abandon) {
-            return ABANDON;
-        }
-        throw InvariantViolation.noCase(message);
+    private static WireWriter head(WireWriter out, int kind, TransferId id) {
+        out.u8(kind).varint(id.from().value()).signedVarint(id.incarnation()).varint(id.number());
+        return out;
     }
 
     private static void write(Offer offer, WireWriter out) {

@@ -131,12 +131,14 @@ final class RaftTransport {
     }
 
     private static void deliver(Replicas replicas, NodeId from, RaftEnvelope.Item item) {
-        if (item.message() instanceof Outgoing.Proposal proposal) {
-            replicas.tell(item.range(), new Replica.Append(proposal.command()));
-        } else if (item.message() instanceof Outgoing.TooOld tooOld) {
-            replicas.tell(item.range(), new Replica.TooOld(tooOld.replicaId()));
-        } else if (item.message() instanceof Outgoing.MemberCheck check) {
-            replicas.tell(item.range(), new Replica.MemberCheck(from, check.replicaId()));
+        switch (item.message()) {
+            case Outgoing.Proposal proposal ->
+                replicas.tell(item.range(), new Replica.Append(proposal.command()));
+            case Outgoing.TooOld tooOld ->
+                replicas.tell(item.range(), new Replica.TooOld(tooOld.replicaId()));
+            case Outgoing.MemberCheck check ->
+                replicas.tell(item.range(), new Replica.MemberCheck(from, check.replicaId()));
+            case Outgoing.Raft _ -> {} // stepped in runs
         }
     }
 

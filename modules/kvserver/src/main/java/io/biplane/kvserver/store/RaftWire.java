@@ -4,7 +4,6 @@ import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
@@ -49,18 +48,17 @@ public final class RaftWire {
     }
 
     private static void write(Outgoing outgoing, WireWriter out) {
-        if (outgoing instanceof Outgoing.Raft raft) {
-            out.u8(RAFT);
-            RaftMessageCodec.write(out, raft.message());
-        } else if (outgoing instanceof Outgoing.Proposal proposal) {
-            out.u8(PROPOSAL);
-            PayloadCodec.write(out, proposal.command());
-        } else if (outgoing instanceof Outgoing.MemberCheck check) {
-            out.u8(MEMBER_CHECK).varint(check.replicaId());
-        } else if (outgoing instanceof Outgoing.TooOld tooOld) {
-            out.u8(TOO_OLD).varint(tooOld.replicaId());
-        } else {
-            throw InvariantViolation.noCase(outgoing);
+        switch (outgoing) {
+            case Outgoing.Raft raft -> {
+                out.u8(RAFT);
+                RaftMessageCodec.write(out, raft.message());
+            }
+            case Outgoing.Proposal proposal -> {
+                out.u8(PROPOSAL);
+                PayloadCodec.write(out, proposal.command());
+            }
+            case Outgoing.MemberCheck check -> out.u8(MEMBER_CHECK).varint(check.replicaId());
+            case Outgoing.TooOld tooOld -> out.u8(TOO_OLD).varint(tooOld.replicaId());
         }
     }
 

@@ -156,33 +156,35 @@ final class Relocations implements StoreQueue {
     }
 
     private void order(RangeId range, Step step, Pending request, long nowNanos) {
-        if (step instanceof Change change) {
-            changing.add(range);
+        switch (step) {
+case Change change -> {
+changing.add(range);
             replicas.tell(
                     range,
                     new Replica.ChangeReplicas(
                             change.change().add(), change.change().remove()));
-        } else if (step instanceof Transfer transfer) {
-            replicas.tell(range, new Replica.TransferLease(transfer.to()));
+}
+case Transfer transfer -> {
+replicas.tell(range, new Replica.TransferLease(transfer.to()));
             request.nextOrderNanos = nowNanos + RETRY_NANOS;
-        }
+}
+case Answer _ -> {}
+}
     }
 
     private Step step(Pending pending, RangeDescriptor range, SpanConfigs configs) {
         StorePool pool = allocation.pool();
-        KvRequest.Relocation request = pending.request();
         if (range.isChanging()) {
             return new Change(ReplicaChange.FINISH);
         }
-        if (request instanceof KvRequest.RelocateReplica move) {
-            return relocateReplica(move, range, pool);
-        }
-        if (request instanceof KvRequest.RelocateLease move) {
-            return range.isOn(move.to())
-                    ? relocateLease(move.to(), pool)
-                    : rejected(range.id() + " has no replica on " + move.to());
-        }
-        SpanConfig config = configs.of(range);
+        return switch (pending.request()) {
+case KvRequest.RelocateReplica move -> relocateReplica(move, range, pool);
+case KvRequest.RelocateLease(_, NodeId to) -> range.isOn(to) ? relocateLease(to, pool) : rejected(range.id() + " has no replica on " + to);
+case KvRequest.Scatter _ -> scatter(pending, range, configs.of(range), pool);
+};
+}
+
+private Step scatter(Pending pending, RangeDescriptor range, SpanConfig config, StorePool pool) {
         ToLongFunction<NodeId> rank = randomOrder(pending.execute.batch().txn(), range.id());
         return new Allocator(pool, range, config)
                 .scatter(rank)

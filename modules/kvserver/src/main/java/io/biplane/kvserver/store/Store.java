@@ -382,51 +382,54 @@ public final class Store extends AbstractBehavior<Store.Command> {
 
     private Behavior<Command> onNotice(FromReplica message) {
         ReplicaNotice notice = message.notice();
-        if (notice instanceof ReplicaNotice.DeadlineSet deadline) {
-            onDeadline(deadline);
-        } else if (notice instanceof ReplicaNotice.StatusChanged changed) {
-            onStatusChanged(changed.status());
-        } else if (notice instanceof ReplicaNotice.Available available) {
-            replicas.announce(available.descriptor());
-            splits.onSettled(available.range());
-        } else if (notice instanceof ReplicaNotice.Closing closing) {
-            sideTransport.add(closing.range(), closing.replica());
-            wakeSideTransport();
-        } else if (notice instanceof ReplicaNotice.RangeIdWanted) {
-            splits.allocateId(notice.range());
-        } else if (notice instanceof ReplicaNotice.ProtectionsWanted wanted) {
-            BatchRequest lookup = setup.systemBatch(ProtectionLookup.requests(wanted.span()));
-            setup.ports().client().tell(new KvClient.Send(lookup, 0, wanted.replyTo()));
-        } else if (notice instanceof ReplicaNotice.PushWanted wanted) {
-            setup.ports().client().tell(wanted.push());
-        } else if (notice instanceof ReplicaNotice.SplitApplied split) {
-            ActorRef<Command> self = getContext().getSelf();
-            splits.onApplied(split, outcome -> self.tell(new SplitSynced(split, outcome)));
-        } else if (notice instanceof ReplicaNotice.SplitEnforced enforced) {
-            splits.onEnforced(enforced.descriptor());
-        } else if (notice instanceof ReplicaNotice.SnapshotBlocked blocked) {
-            splits.onBlocking(blocked.blocker());
-        } else if (notice instanceof ReplicaNotice.Gone gone) {
-            deadlines.set(gone.range(), Long.MAX_VALUE);
-            addressing.release(gone.range());
-            sideTransport.remove(gone.range());
-            splits.onSettled(gone.range());
-            replicas.onGone(gone.range(), gone.nextReplicaId());
-            replicateQueue.onEnded(gone.range(), true, now());
-            relocations.onEnded(gone.range());
-            setAlarm();
-        } else if (notice instanceof ReplicaNotice.ReplicasChanged ended) {
-            replicateQueue.onEnded(ended.range(), ended.isDone(), now());
-            relocations.onEnded(ended.range());
-            setAlarm();
-        } else if (notice instanceof ReplicaNotice.RelocationAdmitted admitted) {
-            relocations.add(admitted.range(), admitted.execute(), now());
-            setAlarm();
-        } else if (notice instanceof ReplicaNotice.TransferRefused refused) {
-            // Who asked looks again at who has it, and may ask again; others want to know why.
-            setup.services()
-                    .emit(new KvServerChange.TransferRefused(
-                            refused.range(), refused.to(), refused.reason()));
+        switch (notice) {
+            case ReplicaNotice.DeadlineSet deadline -> onDeadline(deadline);
+            case ReplicaNotice.StatusChanged changed -> onStatusChanged(changed.status());
+            case ReplicaNotice.Available available -> {
+                replicas.announce(available.descriptor());
+                splits.onSettled(available.range());
+            }
+            case ReplicaNotice.Closing closing -> {
+                sideTransport.add(closing.range(), closing.replica());
+                wakeSideTransport();
+            }
+            case ReplicaNotice.RangeIdWanted _ -> splits.allocateId(notice.range());
+            case ReplicaNotice.ProtectionsWanted wanted -> {
+                BatchRequest lookup = setup.systemBatch(ProtectionLookup.requests(wanted.span()));
+                setup.ports().client().tell(new KvClient.Send(lookup, 0, wanted.replyTo()));
+            }
+            case ReplicaNotice.PushWanted wanted -> setup.ports().client().tell(wanted.push());
+            case ReplicaNotice.SplitApplied split -> {
+                ActorRef<Command> self = getContext().getSelf();
+                splits.onApplied(split, outcome -> self.tell(new SplitSynced(split, outcome)));
+            }
+            case ReplicaNotice.SplitEnforced enforced -> splits.onEnforced(enforced.descriptor());
+            case ReplicaNotice.SnapshotBlocked blocked -> splits.onBlocking(blocked.blocker());
+            case ReplicaNotice.Gone gone -> {
+                deadlines.set(gone.range(), Long.MAX_VALUE);
+                addressing.release(gone.range());
+                sideTransport.remove(gone.range());
+                splits.onSettled(gone.range());
+                replicas.onGone(gone.range(), gone.nextReplicaId());
+                replicateQueue.onEnded(gone.range(), true, now());
+                relocations.onEnded(gone.range());
+                setAlarm();
+            }
+            case ReplicaNotice.ReplicasChanged ended -> {
+                replicateQueue.onEnded(ended.range(), ended.isDone(), now());
+                relocations.onEnded(ended.range());
+                setAlarm();
+            }
+            case ReplicaNotice.RelocationAdmitted admitted -> {
+                relocations.add(admitted.range(), admitted.execute(), now());
+                setAlarm();
+            }
+            case ReplicaNotice.TransferRefused refused -> {
+                // Who asked looks again at who has it, and may ask again; others want to know why.
+                setup.services()
+                        .emit(new KvServerChange.TransferRefused(
+                                refused.range(), refused.to(), refused.reason()));
+            }
         }
         return this;
     }

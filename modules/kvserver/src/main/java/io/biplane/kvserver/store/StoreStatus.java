@@ -22,11 +22,6 @@ public record StoreStatus(boolean isDraining, List<ReplicaStatus> replicas) {
         return (int) replicas.stream().filter(ReplicaStatus::holdsLease).count();
     }
 
-    /** Groups led from here. */
-    public int leaderships() {
-        return (int) replicas.stream().filter(ReplicaStatus::isLeader).count();
-    }
-
     /** Ranges whose lease or leadership is here, or on its way: what a drain has still to move. */
     public int remaining() {
         return (int) replicas.stream().filter(ReplicaStatus::isLeftToDrain).count();

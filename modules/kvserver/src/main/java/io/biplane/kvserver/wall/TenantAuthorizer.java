@@ -2,18 +2,18 @@ package io.biplane.kvserver.wall;
 
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.kv.api.AdminOperation;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.Capability;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.RequestTraits.Access;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.keys.TenantKeys;
-import io.biplane.kv.server.AdminOperation;
-import io.biplane.kv.server.Capability;
 import io.biplane.kv.server.TenantAccess;
 import io.biplane.kv.server.TenantDirectory;
 import io.biplane.settings.zone.SpanConfig;
@@ -56,13 +56,12 @@ public final class TenantAuthorizer {
             if (standby != null && isReadOf(standby, request)) {
                 continue;
             }
-            if (request instanceof KvRequest.Ingest ingest && ingest.keepsTimestamps()) {
-                // Versions in the past would be missed by an incremental backup.
-                return Optional.of("request [AddSSTable] at past timestamps not permitted");
-            }
-            if (request instanceof KvRequest.Revert || request instanceof KvRequest.Fence) {
+            if (request.traits().access() == Access.SYSTEM) {
                 return Optional.of(
-                        "request [" + request.getClass().getSimpleName() + "] not permitted");
+                        request instanceof KvRequest.Ingest
+                                ? "request [AddSSTable] at past timestamps not permitted"
+                                : "request [" + request.getClass().getSimpleName()
+                                        + "] not permitted");
             }
             Span span = request.span();
             if (!own.contains(span)
@@ -71,7 +70,7 @@ public final class TenantAuthorizer {
             }
         }
         return batch.requests().get(0) instanceof KvRequest.Admin admin
-                ? refusal(tenant, operation(admin), directory)
+                ? refusal(tenant, admin.operation(), directory)
                 : Optional.empty();
     }
 
@@ -98,25 +97,6 @@ public final class TenantAuthorizer {
             }
         }
         return Optional.empty();
-    }
-
-    private static AdminOperation operation(KvRequest.Admin request) {
-        if (request instanceof KvRequest.Split) {
-            return AdminOperation.ADMIN_SPLIT;
-        }
-        if (request instanceof KvRequest.Unsplit) {
-            return AdminOperation.ADMIN_UNSPLIT;
-        }
-        if (request instanceof KvRequest.RelocateReplica) {
-            return AdminOperation.ADMIN_RELOCATE_RANGE;
-        }
-        if (request instanceof KvRequest.RelocateLease) {
-            return AdminOperation.ADMIN_TRANSFER_LEASE;
-        }
-        if (request instanceof KvRequest.Scatter) {
-            return AdminOperation.ADMIN_SCATTER;
-        }
-        throw InvariantViolation.noCase(request);
     }
 
     /** Why the tenant may not make the request; empty when it may. */
@@ -168,17 +148,13 @@ public final class TenantAuthorizer {
     }
 
     private static boolean isReadOf(TenantId standby, KvRequest request) {
-        boolean isRead = request instanceof KvRequest.Get
-                || request instanceof KvRequest.Scan
-                || request instanceof KvRequest.Export
-                || request instanceof KvRequest.RangeStats;
+        boolean isRead = request.traits().access() == Access.OWNER_OR_READER;
         return (isRead && TenantKeys.span(standby).contains(request.span()))
                 || isOwnAddressing(standby, request, request.span());
     }
 
     private static boolean isOwnAddressing(TenantId tenant, KvRequest request, Span span) {
-        return (request instanceof KvRequest.Get || request instanceof KvRequest.Scan)
-                && MetaKeys.records(tenant).contains(span);
+        return request.returnsRows() && MetaKeys.records(tenant).contains(span);
     }
 
     /** Every node decodes these records, so only valid ones may be written. */

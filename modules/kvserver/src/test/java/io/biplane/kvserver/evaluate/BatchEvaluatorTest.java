@@ -156,13 +156,7 @@ class BatchEvaluatorTest {
     }
 
     private static BatchRequest until(Timestamp deadline, BatchRequest batch) {
-        return new BatchRequest(
-                batch.tenant(),
-                batch.txn(),
-                batch.readAt(),
-                batch.uncertainTo(),
-                batch.requests(),
-                deadline);
+        return batch.withDeadline(deadline);
     }
 
     @Test

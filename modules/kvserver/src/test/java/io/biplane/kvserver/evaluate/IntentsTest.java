@@ -93,9 +93,7 @@ class IntentsTest {
                 batch.readAt(),
                 batch.uncertainTo(),
                 batch.requests(),
-                batch.deadline(),
-                0,
-                batch.meta());
+                batch.header());
     }
 
     @Test

@@ -241,12 +241,12 @@ class ParallelCommitTest {
     @Test
     void when_theDeadlineHasPassed_then_nothingIsWritten() {
         BatchRequest late = new BatchRequest(
-                TenantId.SYSTEM,
-                cluster.newTxn(1),
-                Timestamp.ZERO,
-                Timestamp.ZERO,
-                List.of(put(A, "new"), put(B, "new")),
-                txn.began());
+                        TenantId.SYSTEM,
+                        cluster.newTxn(1),
+                        Timestamp.ZERO,
+                        Timestamp.ZERO,
+                        List.of(put(A, "new"), put(B, "new")))
+                .withDeadline(txn.began());
         assertThat(cluster.ask(1, late)).isInstanceOf(BatchReply.DeadlineExceeded.class);
         assertBoth("old");
     }

@@ -13,7 +13,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.address.AddressBook;
-import io.biplane.kv.server.Capability;
+import io.biplane.kv.api.Capability;
 import io.biplane.kvserver.liveness.Membership;
 import io.biplane.kvserver.liveness.NodeLiveness;
 import io.biplane.kvserver.node.KvNodeRefs;

@@ -55,8 +55,4 @@ public record Features(
     public Features withFortification(boolean on) {
         return new Features(preVote, checkQuorum, readMode, clockDriftBound, on, alignHeartbeats);
     }
-
-    public Features withAlignedHeartbeats(boolean on) {
-        return new Features(preVote, checkQuorum, readMode, clockDriftBound, fortification, on);
-    }
 }

@@ -45,49 +45,28 @@ final class Dispatch {
         if (message.term() != s.term && !reconcileTerm(message, nowNanos)) {
             return;
         }
-        if (message instanceof AppendRequest m) {
-            s.replication.onAppendRequest(m, nowNanos);
-        } else if (message instanceof AppendReply m) {
-            s.replication.onAppendReply(m, nowNanos);
-        } else if (message instanceof Heartbeat m) {
-            s.replication.onHeartbeat(m, nowNanos);
-        } else if (message instanceof HeartbeatReply m) {
-            s.replication.onHeartbeatReply(m);
-        } else if (message instanceof AppendRejection m) {
-            s.fortification.onRefused(m.from(), m.term());
-            s.replication.onAppendRejection(m);
-        } else {
-            stepRare(message, nowNanos);
-        }
-    }
-
-    private void stepRare(RaftMessage message, long nowNanos) {
-        if (message instanceof PreVoteRequest m) {
-            s.elections.onPreVoteRequest(m);
-        } else if (message instanceof PreVoteReply m) {
-            s.elections.onPreVoteReply(m, nowNanos);
-        } else if (message instanceof VoteRequest m) {
-            s.elections.onVoteRequest(m, nowNanos);
-        } else if (message instanceof VoteReply m) {
-            s.elections.onVoteReply(m, nowNanos);
-        } else if (message instanceof InstallSnapshot m) {
-            s.snapshots.onInstall(m, nowNanos);
-        } else if (message instanceof ReadIndexRequest m) {
-            s.reads.onRequest(m, nowNanos);
-        } else if (message instanceof ReadIndexReply m) {
-            s.reads.onReply(m);
-        } else if (message instanceof TimeoutNow m) {
-            s.elections.onTimeoutNow(m, nowNanos);
-        } else if (message instanceof Fortify m) {
-            s.fortification.onFortify(m, nowNanos);
-        } else if (message instanceof FortifyReply m) {
-            s.fortification.onFortifyReply(m, nowNanos);
-        } else if (message instanceof Defortify m) {
-            s.fortification.onDefortify(m, nowNanos);
-        } else if (message instanceof CommitRequest m) {
-            s.replication.onCommitRequest(m, nowNanos);
-        } else if (!(message instanceof Wake)) { // which has done its work by arriving
-            throw RaftInvariantViolation.noCase(message);
+        switch (message) {
+            case AppendRequest m -> s.replication.onAppendRequest(m, nowNanos);
+            case AppendReply m -> s.replication.onAppendReply(m, nowNanos);
+            case Heartbeat m -> s.replication.onHeartbeat(m, nowNanos);
+            case HeartbeatReply m -> s.replication.onHeartbeatReply(m);
+            case AppendRejection m -> {
+                s.fortification.onRefused(m.from(), m.term());
+                s.replication.onAppendRejection(m);
+            }
+            case PreVoteRequest m -> s.elections.onPreVoteRequest(m);
+            case PreVoteReply m -> s.elections.onPreVoteReply(m, nowNanos);
+            case VoteRequest m -> s.elections.onVoteRequest(m, nowNanos);
+            case VoteReply m -> s.elections.onVoteReply(m, nowNanos);
+            case InstallSnapshot m -> s.snapshots.onInstall(m, nowNanos);
+            case ReadIndexRequest m -> s.reads.onRequest(m, nowNanos);
+            case ReadIndexReply m -> s.reads.onReply(m);
+            case TimeoutNow m -> s.elections.onTimeoutNow(m, nowNanos);
+            case Fortify m -> s.fortification.onFortify(m, nowNanos);
+            case FortifyReply m -> s.fortification.onFortifyReply(m, nowNanos);
+            case Defortify m -> s.fortification.onDefortify(m, nowNanos);
+            case CommitRequest m -> s.replication.onCommitRequest(m, nowNanos);
+            case Wake _ -> {} // has done its work by arriving
         }
     }
 

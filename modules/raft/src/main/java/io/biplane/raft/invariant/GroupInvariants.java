@@ -70,13 +70,6 @@ public final class GroupInvariants {
         group.replica(replica).isLeader = false;
     }
 
-    /**
-     * {@code replica} was destroyed on purpose after it left the group; its id is not used again.
-     */
-    public void destroyed(ReplicaId replica) {
-        group.replicas.remove(replica);
-    }
-
     /** Highest index that a leader of this group has committed. */
     public long committedIndex() {
         return group.committed.lastIndex();

@@ -113,11 +113,6 @@ public final class RaftLog {
         return committedIndex;
     }
 
-    /** Last index handed to the shell for application. */
-    public long applyingIndex() {
-        return applyingIndex;
-    }
-
     /** Last index the shell said it has applied. */
     public long appliedIndex() {
         return appliedIndex;

@@ -149,15 +149,14 @@ final class Servers {
             return server;
         }
         RaftCore core = up[server];
-        if (event.input() instanceof Arrival arrival) {
-            core.step(arrival.message(), nowNanos());
-        } else if (event.input() instanceof Written written) {
-            isWriting[server] = false;
-            core.persisted(written.number(), nowNanos());
-        } else if (event.input() == Plain.SUPPORT_CHANGED) {
-            core.supportChanged(nowNanos());
-        } else {
-            core.tick(nowNanos());
+        switch (event.input()) {
+            case Arrival(RaftMessage message) -> core.step(message, nowNanos());
+            case Written(long number) -> {
+                isWriting[server] = false;
+                core.persisted(number, nowNanos());
+            }
+            case Plain.SUPPORT_CHANGED -> core.supportChanged(nowNanos());
+            case Plain.TIMER -> core.tick(nowNanos());
         }
         carryOut(server);
         return server;

@@ -2,7 +2,7 @@ package io.biplane.recovery.storage;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
-import io.biplane.kv.server.Capability;
+import io.biplane.kv.api.Capability;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;

@@ -176,7 +176,7 @@ public final class BudgetGuard {
                 .filter(node -> node.id().filter(range::isOn).isEmpty() && !node.hasMetDamage())
                 .count();
         long coming = Math.min(leaving.stream().filter(range::isOn).count(), open);
-        return coming > 0 && 2 * (there + coming) >= range.replicas().size();
+        return coming > 0 && 2 * (there + coming) >= range.votersAndLearners().size();
     }
 
     /** Who moves to a machine that loses its syncs is no better off than who is there already. */

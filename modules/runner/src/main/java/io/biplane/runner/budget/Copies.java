@@ -8,6 +8,7 @@ import io.biplane.testbed.cluster.SimNode;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The good copies of a cluster's ranges.
@@ -19,12 +20,12 @@ import java.util.Set;
 record Copies(SimCluster cluster, Set<String> without, boolean areCaughtUp) {
     /** While members change, both the old and the new ones need a majority. */
     boolean hasQuorum(RangeDescriptor range) {
-        return hasMajority(range, Type.VOTER_OUTGOING) && hasMajority(range, Type.VOTER_INCOMING);
+        return hasMajority(range, Type::votesInOld) && hasMajority(range, Type::votesInNew);
     }
 
-    private boolean hasMajority(RangeDescriptor range, Type half) {
+    private boolean hasMajority(RangeDescriptor range, Predicate<Type> votes) {
         List<ReplicaDescriptor> voters = range.replicas().stream()
-                .filter(replica -> replica.type() == Type.VOTER || replica.type() == half)
+                .filter(replica -> votes.test(replica.type()))
                 .toList();
         return 2 * voters.stream().filter(voter -> isGood(range, voter)).count() > voters.size();
     }

@@ -2,6 +2,7 @@ package io.biplane.runner.topology;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
@@ -91,10 +92,11 @@ public final class Survival {
     }
 
     private static boolean hasQuorum(RangeDescriptor range, Set<NodeId> lost) {
-        long left = range.replicas().stream()
+        List<ReplicaDescriptor> members = range.votersAndLearners();
+        long left = members.stream()
                 .filter(replica -> !lost.contains(replica.node()))
                 .count();
-        return 2 * left > range.replicas().size();
+        return 2 * left > members.size();
     }
 
     /** Nodes that are gone when the step has fired, by it and by those whose time is certain. */

@@ -1,7 +1,7 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
-import io.biplane.kv.server.Capability;
+import io.biplane.kv.api.Capability;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.AlterCapabilities;
 import io.biplane.sql.ast.TenantSpec;

@@ -1,6 +1,6 @@
 package io.biplane.sqlserver.record;
 
-import io.biplane.kv.server.Capability;
+import io.biplane.kv.api.Capability;
 import io.biplane.kv.server.ServiceMode;
 import io.biplane.kv.server.TenantAccess;
 

@@ -181,13 +181,12 @@ public final class KvPort implements KvConnection {
     /** Sends a request of the system cluster with the fencing token of another virtual cluster. */
     public Promise<BatchReply> sendWithEpoch(KvRequest request, long epoch) {
         return send(new BatchRequest(
-                setup.tenant(),
-                setup.ids().nextTxn(),
-                Timestamp.ZERO,
-                Timestamp.ZERO,
-                List.of(request),
-                Timestamp.MAX,
-                epoch));
+                        setup.tenant(),
+                        setup.ids().nextTxn(),
+                        Timestamp.ZERO,
+                        Timestamp.ZERO,
+                        List.of(request))
+                .withEpoch(epoch));
     }
 
     /** Ends a transaction that has locks and sends no commit. */

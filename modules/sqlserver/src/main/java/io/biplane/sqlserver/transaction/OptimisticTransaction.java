@@ -683,7 +683,8 @@ final class OptimisticTransaction implements KvTransaction {
         TxnId batch = port.setup().ids().nextTxn();
         stage = new Sent(batch);
         BatchRequest commit = new BatchRequest(
-                port.tenant(), batch, Timestamp.ZERO, Timestamp.ZERO, requests, deadline);
+                        port.tenant(), batch, Timestamp.ZERO, Timestamp.ZERO, requests)
+                .withDeadline(deadline);
         BatchRequest sent = locks.handTo(commit, mustLock);
         // Without an identity it cannot hold one contended row while it waits for the next.
         return port.send(sent)

@@ -58,8 +58,7 @@ public final class ZoneConformance {
         SpanConfig config = configs.of(range);
         // During a move, the voters that will stay.
         List<NodeId> voters = range.replicas().stream()
-                .filter(replica -> replica.isVoter()
-                        && replica.type() != ReplicaDescriptor.Type.VOTER_OUTGOING)
+                .filter(replica -> replica.type().votesInNew())
                 .map(ReplicaDescriptor::node)
                 .toList();
         List<NodeId> free = live.stream().filter(node -> !voters.contains(node)).toList();

@@ -1,4 +1,4 @@
-package io.biplane.kv.server;
+package io.biplane.kv.api;
 
 import java.util.Locale;
 import java.util.Optional;
