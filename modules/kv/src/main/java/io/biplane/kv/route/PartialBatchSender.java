@@ -1,5 +1,6 @@
 package io.biplane.kv.route;
 
+import io.biplane.base.async.Backoff;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.ClusterVersion;
@@ -223,11 +224,8 @@ final class PartialBatchSender {
      * the modelled system.
      */
     private void pause(PartialBatch partial, long nowNanos) {
-        int round = partial.failRound();
-        long nanos = timings.backoffMinNanos();
-        for (int i = 1; i < round && nanos < timings.backoffMaxNanos(); i++) {
-            nanos = Math.min(nanos * 2, timings.backoffMaxNanos());
-        }
+        long nanos = new Backoff(timings.backoffMinNanos(), timings.backoffMaxNanos())
+                .nanosAfter(partial.failRound());
         nanos -= random.nextLong(nanos * 15 / 100 + 1);
         if (!(partial.purpose instanceof PartialBatch.Purpose.Lookup)) {
             doubtful.add(partial.range().span().start());

@@ -1,5 +1,6 @@
 package io.biplane.kvserver.snapshot;
 
+import io.biplane.base.async.Backoff;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.settings.kv.Nanos;
@@ -15,11 +16,11 @@ import java.util.LinkedHashMap;
  */
 @NullMarked
 final class AttemptBackoff {
-    /** Our choice: an overlapping replica is normally gone within a few round trips. */
-    private static final long DELAY_NANOS_MIN = Nanos.SECONDS / 8;
-
-    /** Our choice: well below the minute after which CockroachDB retries a replica in purgatory. */
-    private static final long DELAY_NANOS_MAX = 16 * Nanos.SECONDS;
+    /**
+     * Our choice: an overlapping replica is normally gone within a few round trips, and the longest
+     * is well below the minute after which CockroachDB retries a replica in purgatory.
+     */
+    private static final Backoff DELAYS = new Backoff(Nanos.SECONDS / 8, 16 * Nanos.SECONDS);
 
     /** The latest attempts, in the order of their ends. */
     private final LinkedHashMap<Target, Attempt> latest = new LinkedHashMap<>();
@@ -30,18 +31,21 @@ final class AttemptBackoff {
         }
     }
 
-    private record Attempt(long endedAtNanos, long delayNanos) {}
+    private record Attempt(long endedAtNanos, int number) {}
 
     /** The earliest time at which an order may begin. */
     long notBeforeNanos(SnapshotTransfers.Send order) {
         Attempt attempt = latest.get(new Target(order));
-        return attempt == null ? Long.MIN_VALUE : attempt.endedAtNanos() + attempt.delayNanos();
+        return attempt == null
+                ? Long.MIN_VALUE
+                : attempt.endedAtNanos() + DELAYS.nanosAfter(attempt.number());
     }
 
     /** Notes that an order begins. Attempts that were not repeated soon are forgotten. */
     void onBegin(long nowNanos) {
         while (!latest.isEmpty()
-                && nowNanos - latest.firstEntry().getValue().endedAtNanos() > 2 * DELAY_NANOS_MAX) {
+                && nowNanos - latest.firstEntry().getValue().endedAtNanos()
+                        > 2 * DELAYS.longestNanos()) {
             latest.pollFirstEntry();
         }
     }
@@ -50,9 +54,6 @@ final class AttemptBackoff {
     void onEnd(SnapshotTransfers.Send order, long nowNanos) {
         Target target = new Target(order);
         Attempt previous = latest.remove(target);
-        long delayNanos = previous == null
-                ? DELAY_NANOS_MIN
-                : Math.min(2 * previous.delayNanos(), DELAY_NANOS_MAX);
-        latest.put(target, new Attempt(nowNanos, delayNanos));
+        latest.put(target, new Attempt(nowNanos, previous == null ? 1 : previous.number() + 1));
     }
 }
