@@ -93,11 +93,15 @@ class TenantAuthorizerTest {
             }
         }
         // A new kind of request must be added to this test.
-        for (Class<?> kind : KvRequest.class.getPermittedSubclasses()) {
-            assertThat(kind.isSealed() || kinds.contains(kind.getSimpleName()))
-                    .as(kind.getName())
-                    .isTrue();
-        }
+        assertThat(recordsOf(KvRequest.class)
+                        .filter(kind -> Stream.of(
+                                        KvRequest.Admin.class,
+                                        KvRequest.Paged.class,
+                                        KvRequest.OfTxn.class,
+                                        KvRequest.OfLocks.class)
+                                .noneMatch(group -> group.isAssignableFrom(kind)))
+                        .map(Class::getSimpleName))
+                .isSubsetOf(kinds);
         for (KvRequest request : requestsAt(inside)) {
             assertThat(TenantAuthorizer.refusal(batch(THREE, request), SERVED)).isEmpty();
         }
