@@ -80,8 +80,9 @@ return RequestTraits.REFRESH;
 }
 
     /**
-     * Changes the range of its key rather than any rows. It is the only request of its batch, may be repeated
-     * safely, and is answered by {@link KvResponse.Done} or {@link BatchReply.Rejected}.
+     * Changes the range of its key rather than any rows. It is the only request of its batch, may
+     * be repeated safely, and is answered by {@link KvResponse.Done} or
+     * {@link BatchReply.Rejected}.
      */
     sealed interface Admin extends OfKey {
         /** Names the capability that a virtual cluster needs for it. */
