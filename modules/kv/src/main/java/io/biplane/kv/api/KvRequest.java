@@ -20,27 +20,27 @@ public sealed interface KvRequest {
     sealed interface OfKey extends KvRequest {
         Key key();
 
-@Override
-default Span span() {
-return Span.of(key());
-}
-}
+        @Override
+        default Span span() {
+            return Span.of(key());
+        }
+    }
 
     /** Writes the value of one key. */
     sealed interface RowWrite extends OfKey {
-@Override
-default RequestTraits traits() {
-return RequestTraits.ROW_WRITE;
-}
-}
+        @Override
+        default RequestTraits traits() {
+            return RequestTraits.ROW_WRITE;
+        }
+    }
 
     /** The newest value at the batch's read time. Answered by {@link KvResponse.Value}. */
     record Get(Key key) implements OfKey {
-@Override
-public RequestTraits traits() {
-return RequestTraits.ROW_READ;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.ROW_READ;
+        }
+    }
 
     /**
      * Live keys of a span in order. Answered by {@link KvResponse.Rows}.
@@ -49,11 +49,11 @@ return RequestTraits.ROW_READ;
      * @param reverse from the highest key down
      */
     record Scan(Span span, int maxRows, boolean reverse) implements KvRequest {
-@Override
-public RequestTraits traits() {
-return RequestTraits.ROW_READ;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.ROW_READ;
+        }
+    }
 
     /** Writes a value. Answered by {@link KvResponse.Done}. */
     record Put(Key key, byte[] value) implements RowWrite {}
@@ -73,11 +73,11 @@ return RequestTraits.ROW_READ;
      * in the same atomic step as its writes.
      */
     record Refresh(Span span, Timestamp since) implements KvRequest {
-@Override
-public RequestTraits traits() {
-return RequestTraits.REFRESH;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.REFRESH;
+        }
+    }
 
     /**
      * Changes the range of its key rather than any rows. It is the only request of its batch, may
@@ -86,13 +86,13 @@ return RequestTraits.REFRESH;
      */
     sealed interface Admin extends OfKey {
         /** Names the capability that a virtual cluster needs for it. */
-AdminOperation operation();
-    
-@Override
-default RequestTraits traits() {
-return RequestTraits.RANGE_CHANGE;
-}
-}
+        AdminOperation operation();
+
+        @Override
+        default RequestTraits traits() {
+            return RequestTraits.RANGE_CHANGE;
+        }
+    }
 
     /**
      * Starts a range at the key, unless one starts there already.
@@ -101,57 +101,57 @@ return RequestTraits.RANGE_CHANGE;
      *     existing split, unless it is zero
      */
     record Split(Key key, Timestamp enforcedUntil) implements Admin {
-@Override
-public AdminOperation operation() {
-return AdminOperation.ADMIN_SPLIT;
-}
-}
+        @Override
+        public AdminOperation operation() {
+            return AdminOperation.ADMIN_SPLIT;
+        }
+    }
 
     /** Stops enforcing the split at the key, which must be the start of a range. */
     record Unsplit(Key key) implements Admin {
-@Override
-public AdminOperation operation() {
-return AdminOperation.ADMIN_UNSPLIT;
-}
-}
+        @Override
+        public AdminOperation operation() {
+            return AdminOperation.ADMIN_UNSPLIT;
+        }
+    }
 
     /**
      * Describes the range that holds the key. It is the only request of its batch, and is answered
      * by {@link KvResponse.RangeInfo}.
      */
     record RangeStats(Key key) implements OfKey {
-@Override
-public RequestTraits traits() {
-return RequestTraits.RANGE_READ;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.RANGE_READ;
+        }
+    }
 
     /** Moves replicas or the lease of the key's range, and is answered when they have arrived. */
     sealed interface Relocation extends Admin {}
 
     /** Moves a replica. Done at once if the range is on {@code to} and not on {@code from}. */
     record RelocateReplica(Key key, NodeId from, NodeId to) implements Relocation {
-@Override
-public AdminOperation operation() {
-return AdminOperation.ADMIN_RELOCATE_RANGE;
-}
-}
+        @Override
+        public AdminOperation operation() {
+            return AdminOperation.ADMIN_RELOCATE_RANGE;
+        }
+    }
 
     /** Moves the lease to a node that has a replica. */
     record RelocateLease(Key key, NodeId to) implements Relocation {
-@Override
-public AdminOperation operation() {
-return AdminOperation.ADMIN_TRANSFER_LEASE;
-}
-}
+        @Override
+        public AdminOperation operation() {
+            return AdminOperation.ADMIN_TRANSFER_LEASE;
+        }
+    }
 
     /** Moves replicas and the lease to random nodes that suit the range's zone no worse. */
     record Scatter(Key key) implements Relocation {
-@Override
-public AdminOperation operation() {
-return AdminOperation.ADMIN_SCATTER;
-}
-}
+        @Override
+        public AdminOperation operation() {
+            return AdminOperation.ADMIN_SCATTER;
+        }
+    }
 
     /**
      * Works on a span of any size, one page at a time. It is the only request of its batch and goes
@@ -167,13 +167,12 @@ return AdminOperation.ADMIN_SCATTER;
      * @param allRevisions every version rather than the newest of each key
      * @param maxBytes the page ends with the key that reaches this size
      */
-    record Export(Span span, Timestamp after, boolean allRevisions, int maxBytes)
-            implements Paged {
-@Override
-public RequestTraits traits() {
-return RequestTraits.BULK_READ;
-}
-}
+    record Export(Span span, Timestamp after, boolean allRevisions, int maxBytes) implements Paged {
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.BULK_READ;
+        }
+    }
 
     /**
      * Writes versions in bulk. One that is there already is skipped; one that would replace or hide
@@ -201,17 +200,17 @@ return RequestTraits.BULK_READ;
                 }
             }
         }
-    
-@Override
-public Span span() {
-return new Span(versions.getFirst().key(), versions.getLast().key().next());
-}
 
-@Override
-public RequestTraits traits() {
-return keepsTimestamps ? RequestTraits.HISTORY_REWRITE : RequestTraits.BULK_WRITE;
-}
-}
+        @Override
+        public Span span() {
+            return new Span(versions.getFirst().key(), versions.getLast().key().next());
+        }
+
+        @Override
+        public RequestTraits traits() {
+            return keepsTimestamps ? RequestTraits.HISTORY_REWRITE : RequestTraits.BULK_WRITE;
+        }
+    }
 
     /**
      * Removes all versions in a span, so that reads of the past no longer see them. Answered by
@@ -224,11 +223,11 @@ return keepsTimestamps ? RequestTraits.HISTORY_REWRITE : RequestTraits.BULK_WRIT
      * @param raisesThreshold whether reads of the range's past fail afterwards
      */
     record Clear(Span span, Timestamp collectedUpTo, boolean raisesThreshold) implements Paged {
-@Override
-public RequestTraits traits() {
-return RequestTraits.BULK_WRITE;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.BULK_WRITE;
+        }
+    }
 
     /**
      * Asks a rangefeed for its next page, and is answered by {@link KvResponse.FeedPage} when there
@@ -239,11 +238,11 @@ return RequestTraits.BULK_WRITE;
      *     with a catch-up scan above {@code after}
      */
     record Feed(Span span, Timestamp after, Optional<TxnId> cursor) implements Paged {
-@Override
-public RequestTraits traits() {
-return RequestTraits.FEED;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.FEED;
+        }
+    }
 
     /**
      * Removes the versions in a span above {@code to}, so that reads of any later time see the rows
@@ -254,11 +253,11 @@ return RequestTraits.FEED;
      *     of which the span has only some versions fails
      */
     record Revert(Span span, Timestamp to, Timestamp historyFrom) implements Paged {
-@Override
-public RequestTraits traits() {
-return RequestTraits.HISTORY_REWRITE;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.HISTORY_REWRITE;
+        }
+    }
 
     /**
      * Makes the ranges of a virtual cluster's span reject batches with a lower
@@ -268,12 +267,12 @@ return RequestTraits.HISTORY_REWRITE;
     record Fence(Span span, long epoch) implements Paged {
         /** Starts the message with which a range rejects a late rewrite of history. */
         public static final String REFUSAL = "the range is fenced at epoch ";
-    
-@Override
-public RequestTraits traits() {
-return RequestTraits.FENCE;
-}
-}
+
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.FENCE;
+        }
+    }
 
     /** Concerns a transaction's record or intents. It may be repeated safely. */
     sealed interface OfTxn extends KvRequest {}
@@ -284,17 +283,17 @@ return RequestTraits.FENCE;
      */
     sealed interface OfRecord extends OfTxn {
         TxnMeta txn();
-    
-@Override
-default Span span() {
-return Span.of(txn().anchor());
-}
 
-@Override
-default RequestTraits traits() {
-return RequestTraits.TXN_RECORD;
-}
-}
+        @Override
+        default Span span() {
+            return Span.of(txn().anchor());
+        }
+
+        @Override
+        default RequestTraits traits() {
+            return RequestTraits.TXN_RECORD;
+        }
+    }
 
     /** Keeps a transaction from expiring. */
     record Heartbeat(TxnMeta txn) implements OfRecord {}
@@ -335,11 +334,11 @@ return RequestTraits.TXN_RECORD;
      * Answered by {@link KvResponse.IntentState}.
      */
     record QueryIntent(Key key, TxnId txn, Timestamp at) implements OfTxn, OfKey {
-@Override
-public RequestTraits traits() {
-return RequestTraits.INTENTS;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.INTENTS;
+        }
+    }
 
     /**
      * Removes a finished transaction's intents in a span. Answered by {@link KvResponse.Done}.
@@ -347,22 +346,22 @@ return RequestTraits.INTENTS;
      * @param commitAt the intents of this time become versions; zero if it was aborted
      */
     record Resolve(Span span, TxnId txn, Timestamp commitAt) implements OfTxn {
-@Override
-public RequestTraits traits() {
-return RequestTraits.INTENTS;
-}
-}
+        @Override
+        public RequestTraits traits() {
+            return RequestTraits.INTENTS;
+        }
+    }
 
     /**
      * Concerns what a leaseholder keeps in memory about locks. It is the only request of its batch,
      * and takes no latch.
      */
     sealed interface OfLocks extends KvRequest {
-@Override
-default RequestTraits traits() {
-return RequestTraits.LOCKS;
-}
-}
+        @Override
+        default RequestTraits traits() {
+            return RequestTraits.LOCKS;
+        }
+    }
 
     /**
      * Leaves word at a transaction's anchor of who waits for it, directly or through others.
@@ -374,12 +373,12 @@ return RequestTraits.LOCKS;
         public Probe {
             waiters = List.copyOf(waiters);
         }
-    
-@Override
-public Span span() {
-return Span.of(txn.anchor());
-}
-}
+
+        @Override
+        public Span span() {
+            return Span.of(txn.anchor());
+        }
+    }
 
     /** The locks in a span and their queues. Answered by {@link KvResponse.Locks}. */
     record QueryLocks(Span span) implements OfLocks, Paged {}
@@ -422,7 +421,8 @@ return Span.of(txn.anchor());
     /** The time that it compares with the GC threshold, besides its batch's; zero for none. */
     default Timestamp oldestNeeded() {
         return switch (this) {
-            case OfKey _, Scan _, OfTxn _, OfLocks _, Ingest _, Feed _, Revert _, Fence _ -> Timestamp.ZERO;
+            case OfKey _, Scan _, OfTxn _, OfLocks _, Ingest _, Feed _, Revert _, Fence _ ->
+                Timestamp.ZERO;
             case Refresh refresh -> refresh.since();
             case Export export -> export.after();
             case Clear clear -> clear.collectedUpTo();
@@ -434,8 +434,9 @@ return Span.of(txn.anchor());
         return switch (this) {
             case Put(Key key, byte[] value) -> key.length() + value.length;
             case PutIfAbsent(Key key, byte[] value) -> key.length() + value.length;
-            case ConditionalPut(Key key, _, byte[] value) -> key.length() + value.length;
-            case Ingest ingest -> ingest.versions().stream().mapToLong(KeyVersion::bytes).sum();
+            case ConditionalPut(Key key, var _, byte[] value) -> key.length() + value.length;
+            case Ingest ingest ->
+                ingest.versions().stream().mapToLong(KeyVersion::bytes).sum();
             case Get _, Scan _, Delete _, Refresh _, Admin _, RangeStats _, OfTxn _, OfLocks _ -> 0;
             case Export _, Clear _, Feed _, Revert _, Fence _ -> 0;
         };
@@ -444,9 +445,9 @@ return Span.of(txn.anchor());
     /** Whether it changes no row. */
     default boolean isRead() {
         return switch (traits().latch()) {
-case NONE, READ, WAIT_ONLY, RANGE -> true;
-case WRITE, TXN_RECORD -> false;
-};
+            case NONE, READ, WAIT_ONLY, RANGE -> true;
+            case WRITE, TXN_RECORD -> false;
+        };
     }
 
     /** Whether it must be the only request of its batch. */

@@ -11,13 +11,13 @@ import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchExecutor;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.Capability;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.config.NodeView;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.route.KvClient;
-import io.biplane.kv.api.Capability;
 import io.biplane.kv.server.TenantDirectory;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.AdmissionStage;
@@ -27,7 +27,6 @@ import io.biplane.settings.registry.RateLimits;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** Takes a kv-server's batches through the rate limiter and admission control to their replicas. */
@@ -175,15 +174,24 @@ public final class Intake {
     }
 
     private static long readBytes(KvResponse response) {
-return switch (response) {
-case KvResponse.Value(var value) -> value.map(bytes -> bytes.length).orElse(0);
-case KvResponse.Rows(var rows, _) -> rows.stream().mapToLong(row -> row.key().length() + row.value().length).sum();
-case KvResponse.Versions page -> page.versions().stream().mapToLong(KeyVersion::bytes).sum();
-case KvResponse.Done _, KvResponse.RangeInfo _, KvResponse.Progress _, KvResponse.FeedPage _, KvResponse.TxnState _, KvResponse.IntentState _, KvResponse.Waiters _, KvResponse.Locks _ -> 0;
-};
-}
-
-    
+        return switch (response) {
+            case KvResponse.Value(var value) -> value.map(bytes -> bytes.length).orElse(0);
+            case KvResponse.Rows(var rows, var _) ->
+                rows.stream()
+                        .mapToLong(row -> row.key().length() + row.value().length)
+                        .sum();
+            case KvResponse.Versions page ->
+                page.versions().stream().mapToLong(KeyVersion::bytes).sum();
+            case KvResponse.Done _,
+                    KvResponse.RangeInfo _,
+                    KvResponse.Progress _,
+                    KvResponse.FeedPage _,
+                    KvResponse.TxnState _,
+                    KvResponse.IntentState _,
+                    KvResponse.Waiters _,
+                    KvResponse.Locks _ -> 0;
+        };
+    }
 
     /** One call on its way to its replica. */
     private final class Passage implements AdmissionSlot {

@@ -42,31 +42,35 @@ final class TxnCommands {
         WriteBatch.Builder effect = WriteBatch.builder();
         List<KvResponse> responses = new ArrayList<>();
         for (KvRequest part : batch.requests()) {
-if (!(part instanceof KvRequest.OfTxn request) || (request instanceof KvRequest.OfRecord && batch.requests().size() > 1)) {
-return Evaluation.failed(new BatchReply.Rejected("a request about a transaction cannot share its batch with " + part.getClass().getSimpleName()));
-}
-switch (request) {
-case KvRequest.Resolve resolve -> {
-resolve(resolve, effect);
-                responses.add(KvResponse.Done.INSTANCE);
-}
-case KvRequest.QueryIntent query -> {
-// The next lease must start above it, as above a read.
-                Optional<BatchReply> refused = refusal.apply(query.at());
-                if (refused.isPresent()) {
-                    return Evaluation.failed(refused.get());
+            if (!(part instanceof KvRequest.OfTxn request)
+                    || (request instanceof KvRequest.OfRecord
+                            && batch.requests().size() > 1)) {
+                return Evaluation.failed(new BatchReply.Rejected(
+                        "a request about a transaction cannot share its batch with "
+                                + part.getClass().getSimpleName()));
+            }
+            switch (request) {
+                case KvRequest.Resolve resolve -> {
+                    resolve(resolve, effect);
+                    responses.add(KvResponse.Done.INSTANCE);
                 }
-                responses.add(new KvResponse.IntentState(findOrPrevent(query, effect)));
-}
-case KvRequest.OfRecord command -> {
-TxnRecord before = records.get(command.txn(), now);
-                TxnRecord after = next(before, command, now);
-                if (!after.equals(before)) {
-                    records.put(after, effect);
+                case KvRequest.QueryIntent query -> {
+                    // The next lease must start above it, as above a read.
+                    Optional<BatchReply> refused = refusal.apply(query.at());
+                    if (refused.isPresent()) {
+                        return Evaluation.failed(refused.get());
+                    }
+                    responses.add(new KvResponse.IntentState(findOrPrevent(query, effect)));
                 }
-                responses.add(new KvResponse.TxnState(after));
-}
-}
+                case KvRequest.OfRecord command -> {
+                    TxnRecord before = records.get(command.txn(), now);
+                    TxnRecord after = next(before, command, now);
+                    if (!after.equals(before)) {
+                        records.put(after, effect);
+                    }
+                    responses.add(new KvResponse.TxnState(after));
+                }
+            }
         }
         return Evaluation.of(new BatchReply.Ok(responses, now), effect.build());
     }
@@ -76,15 +80,20 @@ TxnRecord before = records.get(command.txn(), now);
             return request instanceof KvRequest.Forget ? record.resolved() : record;
         }
         return switch (request) {
-case KvRequest.Heartbeat _ -> record.activeAt(now);
-case KvRequest.Push(_, boolean force) -> record.status() == TxnRecord.Status.PENDING && (force || record.isExpired(now)) ? record.aborted() : record;
-// The coordinator may abort a staging transaction: it has not reported success.
-case KvRequest.End(_, Timestamp at) when at.isZero() -> record.aborted();
-case KvRequest.End(_, Timestamp at) -> isStagedAt(record, at) ? record.committed() : record;
-case KvRequest.Recover(_, Timestamp at, boolean isCommitted) when isStagedAt(record, at) -> isCommitted ? record.committed() : record.aborted();
-case KvRequest.Recover _, KvRequest.Stage _, KvRequest.Forget _ -> record;
-};
-}
+            case KvRequest.Heartbeat _ -> record.activeAt(now);
+            case KvRequest.Push(var _, boolean force) ->
+                record.status() == TxnRecord.Status.PENDING && (force || record.isExpired(now))
+                        ? record.aborted()
+                        : record;
+            // The coordinator may abort a staging transaction: it has not reported success.
+            case KvRequest.End(var _, Timestamp at) when at.isZero() -> record.aborted();
+            case KvRequest.End(var _, Timestamp at) ->
+                isStagedAt(record, at) ? record.committed() : record;
+            case KvRequest.Recover(var _, Timestamp at, boolean isCommitted)
+            when isStagedAt(record, at) -> isCommitted ? record.committed() : record.aborted();
+            case KvRequest.Recover _, KvRequest.Stage _, KvRequest.Forget _ -> record;
+        };
+    }
 
     private static boolean isStagedAt(TxnRecord record, Timestamp at) {
         return record.status() == TxnRecord.Status.STAGING && record.at().equals(at);

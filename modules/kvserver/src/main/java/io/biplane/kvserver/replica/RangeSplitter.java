@@ -1,7 +1,7 @@
 package io.biplane.kvserver.replica;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.id.RangeId;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -140,10 +140,12 @@ final class RangeSplitter {
 
     private void enforce(RangeDescriptor range, KvRequest.Admin request, Latched latched) {
         Timestamp until = switch (request) {
-case KvRequest.Split(_, Timestamp asked) -> asked.isZero() ? range.splitEnforcedUntil() : asked;
-case KvRequest.Unsplit _ -> Timestamp.ZERO;
-case KvRequest.Relocation _ -> throw new InvariantViolation("a relocation is evaluated as a split");
-};
+            case KvRequest.Split(var _, Timestamp asked) ->
+                asked.isZero() ? range.splitEnforcedUntil() : asked;
+            case KvRequest.Unsplit _ -> Timestamp.ZERO;
+            case KvRequest.Relocation _ ->
+                throw new InvariantViolation("a relocation is evaluated as a split");
+        };
         if (until.equals(range.splitEnforcedUntil())) {
             finish(latched, done());
         } else {

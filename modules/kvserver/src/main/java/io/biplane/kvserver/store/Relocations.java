@@ -157,19 +157,19 @@ final class Relocations implements StoreQueue {
 
     private void order(RangeId range, Step step, Pending request, long nowNanos) {
         switch (step) {
-case Change change -> {
-changing.add(range);
-            replicas.tell(
-                    range,
-                    new Replica.ChangeReplicas(
-                            change.change().add(), change.change().remove()));
-}
-case Transfer transfer -> {
-replicas.tell(range, new Replica.TransferLease(transfer.to()));
-            request.nextOrderNanos = nowNanos + RETRY_NANOS;
-}
-case Answer _ -> {}
-}
+            case Change change -> {
+                changing.add(range);
+                replicas.tell(
+                        range,
+                        new Replica.ChangeReplicas(
+                                change.change().add(), change.change().remove()));
+            }
+            case Transfer transfer -> {
+                replicas.tell(range, new Replica.TransferLease(transfer.to()));
+                request.nextOrderNanos = nowNanos + RETRY_NANOS;
+            }
+            case Answer _ -> {}
+        }
     }
 
     private Step step(Pending pending, RangeDescriptor range, SpanConfigs configs) {
@@ -178,13 +178,17 @@ case Answer _ -> {}
             return new Change(ReplicaChange.FINISH);
         }
         return switch (pending.request()) {
-case KvRequest.RelocateReplica move -> relocateReplica(move, range, pool);
-case KvRequest.RelocateLease(_, NodeId to) -> range.isOn(to) ? relocateLease(to, pool) : rejected(range.id() + " has no replica on " + to);
-case KvRequest.Scatter _ -> scatter(pending, range, configs.of(range), pool);
-};
-}
+            case KvRequest.RelocateReplica move -> relocateReplica(move, range, pool);
+            case KvRequest.RelocateLease(var _, NodeId to) ->
+                range.isOn(to)
+                        ? relocateLease(to, pool)
+                        : rejected(range.id() + " has no replica on " + to);
+            case KvRequest.Scatter _ -> scatter(pending, range, configs.of(range), pool);
+        };
+    }
 
-private Step scatter(Pending pending, RangeDescriptor range, SpanConfig config, StorePool pool) {
+    private Step scatter(
+            Pending pending, RangeDescriptor range, SpanConfig config, StorePool pool) {
         ToLongFunction<NodeId> rank = randomOrder(pending.execute.batch().txn(), range.id());
         return new Allocator(pool, range, config)
                 .scatter(rank)
