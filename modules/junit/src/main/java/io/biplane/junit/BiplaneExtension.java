@@ -5,7 +5,7 @@ import io.biplane.jdbc.agent.Replacements;
 import io.biplane.junit.bytecode.LostAssertions;
 import io.biplane.junit.bytecode.RealTimeUse;
 import io.biplane.junit.bytecode.TestCode;
-import io.biplane.junit.bytecode.UnseenExtensions;
+import io.biplane.junit.instance.Extensions;
 import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
@@ -60,8 +60,13 @@ public final class BiplaneExtension
         }
         TestCode whole = code.withWhatIsAllowed();
         LostAssertions.refuse(whole);
-        UnseenExtensions.refuse(whole, plan.test().classes());
         Search search = new Search(plan, whole.lastTexts(Expect.class, "sometimes"));
+        return invocations(search, context).onClose(Extensions.setAside(context));
+    }
+
+    private static Stream<TestTemplateInvocationContext> invocations(
+            Search search, ExtensionContext context) {
+        TestPlan plan = search.plan();
         if (plan.only().isPresent()) {
             warnOfKept(plan, context);
             SeedInvocation wanted = SeedInvocation.wanted(

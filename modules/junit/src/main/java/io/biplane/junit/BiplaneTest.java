@@ -30,13 +30,15 @@ import java.lang.annotation.Target;
  * {@link History}, {@link SimClock} and {@link SimRandom}, which is seeded from the run. A test
  * with a {@link Simulation} parameter has no cluster: it starts its own actors on simulated
  * machines, which process their messages in a random order. Each seed gets a new instance of the
- * class. JUnit creates one more outside any run, so a constructor must only store its arguments.
+ * class. Other extensions, such as Mockito's, prepare that instance. JUnit creates one more outside
+ * any run, so a constructor must only store its arguments.
  *
  * <p>A test with a {@code DataSource}, {@code Database} or {@code ExecutorService} parameter runs
  * an application's own JDBC code and threads in virtual time. It needs the Java agent, and has no
  * default load unless it also takes a {@code Load} or {@code History}. Its {@code Chaos} can also
  * strike the application's commits and connections, and its failure lists each connection's last
- * statements: see docs/jdbc-tests.md.
+ * statements: see docs/jdbc-tests.md. With {@code biplane-spring}, a Spring Boot test is such a
+ * test too, and each seed has its own context: see docs/spring.md.
  *
  * <p>{@code Sql} takes bind parameters, as in {@code sql.query("SELECT v FROM t WHERE k = $1", 7)}.
  * Each call runs in a new session. For a transaction over several calls, open one with

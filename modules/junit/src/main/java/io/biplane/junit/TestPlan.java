@@ -1,6 +1,8 @@
 package io.biplane.junit;
 
 import io.biplane.junit.bytecode.WrittenElements;
+import io.biplane.junit.instance.Extensions;
+import io.biplane.junit.instance.Framework;
 import io.biplane.junit.instance.TestElements;
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.seeds.Corpus;
@@ -70,6 +72,9 @@ record TestPlan(
     private static final List<String> CLASS_TEMPLATES = List.of(
             "org.junit.jupiter.api.ClassTemplate", "org.junit.jupiter.params.ParameterizedClass");
 
+    private static final String SPRING =
+            "org.springframework.test.context.junit.jupiter.SpringExtension";
+
     private static final List<Class<? extends Annotation>> OF_CLUSTERS =
             List.of(Scenario.class, Clients.class, Nodes.class, Compare.class, Swarm.class);
 
@@ -83,11 +88,13 @@ record TestPlan(
     static TestPlan of(ExtensionContext context) {
         Method method = context.getRequiredTestMethod();
         TestElements elements = TestElements.of(context);
+        List<Framework> frameworks = Framework.of(context);
         TestName name = new TestName(
                 elements.classes(),
                 method.getName(),
                 takes(elements, Injected::isWithoutClusters),
-                takes(elements, Injected::isOfApplication));
+                !frameworks.isEmpty() || takes(elements, Injected::isOfApplication));
+        refuseFrameworks(name, frameworks, context);
         refuseOtherKinds(name, method);
         refuseConcurrent(name, context);
         for (Class<?> type : name.classes()) {
@@ -149,6 +156,30 @@ record TestPlan(
                                     : "budget = \"" + test.budget() + "\"")
                             + ") conflict: remove one of the two, or run the seed with -Dbiplane.seed="
                             + seed.value());
+        }
+    }
+
+    private static void refuseFrameworks(
+            TestName name, List<Framework> frameworks, ExtensionContext context) {
+        if (frameworks.isEmpty()
+                && Extensions.of(context).stream()
+                        .anyMatch(one -> one.getClass().getName().equals(SPRING))) {
+            throw refused(
+                    name,
+                    "a chaos test with a Spring context needs the test dependency"
+                            + " io.biplane:biplane-spring:" + FailureText.build());
+        }
+        for (Framework framework : frameworks) {
+            if (name.isWithoutClusters()) {
+                throw refused(
+                        name,
+                        "a test that is given a Simulation has no cluster for its application: move"
+                                + " it to a class without "
+                                + framework.extension().getSimpleName());
+            }
+            framework.problem(name.type()).ifPresent(problem -> {
+                throw refused(name, problem);
+            });
         }
     }
 
@@ -320,6 +351,16 @@ record TestPlan(
     /** Whether the seed of a failure is worth running from now on. */
     boolean keeps(TrialResult failed) {
         return !isKnownBug(failed) && !failed.isOfTestMistake();
+    }
+
+    /** Reports a run's digest if {@code biplane.digests} is set. */
+    void publishDigest(TrialResult result, ExtensionContext context) {
+        if (context.getConfigurationParameter("biplane.digests", Boolean::valueOf)
+                .orElse(false)) {
+            context.publishReportEntry(
+                    "biplane.digest",
+                    test + " seed " + result.seed() + ": " + String.join(" ", result.digests()));
+        }
     }
 
     /** Seeds that failed once. */

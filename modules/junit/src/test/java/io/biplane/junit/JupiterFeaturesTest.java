@@ -11,11 +11,17 @@ import org.assertj.core.api.AutoCloseableSoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +31,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 
 /** What JUnit's users know works with many seeds as it does with one test. */
 class JupiterFeaturesTest {
@@ -103,28 +112,87 @@ class JupiterFeaturesTest {
                 .containsExactly("successful seeds 1 to 3");
     }
 
-    static class Naming implements TestInstancePostProcessor {
+    /** Logs its calls, each with the instance's number, and keeps a resource in its store. */
+    static class Preparing
+            implements TestInstancePostProcessor,
+                    BeforeEachCallback,
+                    AfterEachCallback,
+                    ParameterResolver {
+        static final List<String> CALLS = new ArrayList<>();
+
         @Override
         public void postProcessTestInstance(Object instance, ExtensionContext context) {
-            ((Named) instance).name = "given";
+            if (instance instanceof Prepared prepared) {
+                prepared.number = Collections.frequency(CALLS, "closed") + 1;
+                CALLS.add("filled " + prepared.number);
+            }
+        }
+
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            ExtensionContext.Store store = context.getStore(ExtensionContext.Namespace.GLOBAL);
+            assertThat(store.get("resource")).isNull();
+            store.put("resource", (AutoCloseable) () -> CALLS.add("closed"));
+            CALLS.add("before " + number(context));
+        }
+
+        @Override
+        public void afterEach(ExtensionContext context) {
+            CALLS.add("after " + number(context)
+                    + context.getExecutionException()
+                            .map(thrown -> ": " + thrown.getMessage())
+                            .orElse(""));
+        }
+
+        private static int number(ExtensionContext context) {
+            return context.getRequiredTestInstances()
+                    .findInstance(Prepared.class)
+                    .orElseThrow()
+                    .number;
+        }
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == String.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return "given";
         }
     }
 
-    @ExtendWith(Naming.class)
-    static class Named {
-        String name;
+    @ExtendWith(Preparing.class)
+    static class Prepared {
+        int number;
 
-        @BiplaneTest(seeds = 2)
-        void test(Simulation simulation) {
-            simulation.runFor(name.length());
+        Prepared(String argument) {
+            assertThat(argument).isEqualTo("given");
+        }
+
+        @Nested
+        @TestMethodOrder(MethodOrderer.MethodName.class)
+        class Inner {
+            @BiplaneTest(seeds = 2)
+            void chaos(Simulation simulation) {
+                simulation.runFor(1);
+                assumeTrue(number == 1, "second");
+            }
+
+            @Test
+            void ordinary() {}
         }
     }
 
     @Test
-    void a_field_of_another_extension_is_a_mistake_and_keeps_no_seed() {
-        assertThat(Launched.run(Named.class, folder).messages())
-                .anyMatch(message -> message.contains("another extension fills the field 'name'"));
-        assertThat(folder.resolve("corpus")).doesNotExist();
+    void other_extensions_prepare_the_instance_of_each_seed_and_no_other() {
+        Preparing.CALLS.clear();
+        assertThat(Launched.run(Prepared.class, folder).lines())
+                .containsExactly("successful seeds 1 to 2", "successful ordinary()");
+        assertThat(String.join(", ", Preparing.CALLS))
+                .isEqualTo("filled 1, before 1, after 1, closed, "
+                        + "filled 2, before 2, after 2: Assumption failed: second, closed, "
+                        + "filled 3, before 3, after 3, closed");
     }
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -232,10 +300,8 @@ class JupiterFeaturesTest {
     }
 
     @Test
-    void a_test_that_uses_an_extension_which_nobody_calls_is_refused() {
-        assertThat(Launched.run(RegistersItsAssertions.class, folder).messages())
-                .singleElement()
-                .asString()
-                .contains(".uses uses the @RegisterExtension 'softly'", "assertSoftly");
+    void an_extension_in_a_field_is_called_for_each_seed() {
+        Launched launched = Launched.run(RegistersItsAssertions.class, folder);
+        assertThat(launched.messages()).singleElement().asString().contains("#uses", "collected");
     }
 }

@@ -2,8 +2,19 @@ package io.biplane.junit.instance;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.extension.ExecutableInvoker;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ModifierSupport;
@@ -12,28 +23,48 @@ import org.opentest4j.TestAbortedException;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Calls a test method as JUnit does, as often as there are seeds. */
+/** Calls a test method and its extensions as JUnit does, as often as there are seeds. */
 public final class TestBody {
-    private static final String AUTO_CLOSE = "org.junit.jupiter.api.AutoClose";
-
     private static final String OLD_ASSUMPTION = "org.junit.internal.AssumptionViolatedException";
 
     private final ExtensionContext context;
-    private final ExecutableInvoker invoker;
+    private final List<Framework> frameworks;
+
+    /** Of each class that has an instance, the outermost first. */
+    private final List<ExtensionContext> classContexts = new ArrayList<>();
 
     /** @param context of an invocation */
     public TestBody(ExtensionContext context) {
         this.context = context;
-        this.invoker = context.getExecutableInvoker();
+        this.frameworks = Framework.of(context);
+        for (ExtensionContext at = context;
+                at.getTestClass().isPresent();
+                at = at.getParent().orElseThrow()) {
+            if (at.getTestMethod().isEmpty()) {
+                classContexts.addFirst(at);
+            }
+        }
     }
+
+    /** Anything that it throws is the test's failure. */
+    interface Step {
+        void run() throws Throwable;
+    }
+
+    private interface Callback<T> {
+        void call(T extension, ExtensionContext context) throws Exception;
+    }
+
+    private record Construction(Class<?> getTestClass, Optional<Object> getOuterInstance)
+            implements TestInstanceFactoryContext {}
 
     /**
      * Makes an instance, calls what comes before the test, the test, and what comes after it.
@@ -41,73 +72,86 @@ public final class TestBody {
      * @return what was thrown, as {@link AlsoFailed#firstOf} tells it
      */
     public Optional<Throwable> run() {
-        List<Throwable> thrown = new ArrayList<>();
-        List<Object> instances = new ArrayList<>();
-        InjectedFields injected = new InjectedFields();
-        attempt(thrown, () -> instances.addAll(instances(injected)));
-        if (thrown.isEmpty()) {
-            attempt(thrown, () -> {
-                for (Object instance : instances) {
+        SeedContext seed = new SeedContext(
+                context,
+                frameworks.stream()
+                        .map(framework -> Namespace.create(framework.extension()))
+                        .toList());
+        if (attempt(seed, () -> {
+            for (Framework framework : frameworks) {
+                framework.begin(seed.view(), TestElements.of(context).classes());
+            }
+            instantiate(seed);
+        })) {
+            runTest(seed);
+            after(
+                    seed,
+                    TestInstancePreDestroyCallback.class,
+                    TestInstancePreDestroyCallback::preDestroyTestInstance);
+        }
+        seed.closings().forEach(closing -> attempt(seed, closing));
+        return AlsoFailed.firstOf(seed.thrown);
+    }
+
+    private void runTest(SeedContext seed) {
+        if (before(seed, BeforeEachCallback.class, BeforeEachCallback::beforeEach)) {
+            if (attempt(seed, () -> {
+                for (Object instance : seed.instances) {
                     methods(instance, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN)
-                            .forEach(method -> invoker.invoke(method, instance));
+                            .forEach(method -> seed.invoker().invoke(method, instance));
                 }
-                invoker.invoke(
-                        context.getRequiredTestMethod(), instances.get(instances.size() - 1));
-            });
-            for (int i = instances.size() - 1; i >= 0; i--) {
-                Object instance = instances.get(i);
+            })) {
+                runMethod(seed);
+            }
+            for (Object instance : seed.instances.reversed()) {
                 methods(instance, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)
-                        .forEach(method -> attempt(thrown, () -> invoker.invoke(method, instance)));
-            }
-            for (int i = instances.size() - 1; i >= 0; i--) {
-                closeFields(instances.get(i), thrown);
+                        .forEach(method ->
+                                attempt(seed, () -> seed.invoker().invoke(method, instance)));
             }
         }
-        return AlsoFailed.firstOf(thrown.stream().map(injected::explained).toList());
+        after(seed, AfterEachCallback.class, AfterEachCallback::afterEach);
     }
 
-    /** Those with {@code @AutoClose}, which JUnit has from 5.11 on. */
-    private static void closeFields(Object instance, List<Throwable> thrown) {
-        for (Field field : ReflectionSupport.findFields(
-                instance.getClass(),
-                ModifierSupport::isNotStatic,
-                HierarchyTraversalMode.BOTTOM_UP)) {
-            Stream.of(field.getAnnotations())
-                    .filter(one -> one.annotationType().getName().equals(AUTO_CLOSE))
-                    .forEach(one -> attempt(
-                            thrown,
-                            () -> ReflectionSupport.tryToReadFieldValue(field, instance)
-                                    .toOptional()
-                                    .ifPresent(held -> call(held, (String) call(one, "value")))));
+    private void runMethod(SeedContext seed) {
+        if (before(
+                seed,
+                BeforeTestExecutionCallback.class,
+                BeforeTestExecutionCallback::beforeTestExecution)) {
+            Method test = context.getRequiredTestMethod();
+            attempt(seed, () -> seed.invoker().invoke(test, seed.instances.getLast()));
         }
+        after(
+                seed,
+                AfterTestExecutionCallback.class,
+                AfterTestExecutionCallback::afterTestExecution);
     }
 
-    /** By an interface where one has the method: the class may be closed to us. */
-    private static Object call(Object target, String name) {
-        Class<?> type = target.getClass();
-        Method method = Stream.concat(interfacesOf(type), Stream.of(type))
-                .flatMap(one -> ReflectionSupport.findMethod(one, name).stream())
-                .findFirst()
-                .orElseThrow(() -> new TestMistake(
-                        "@AutoClose: " + type.getName() + " has no method " + name + "()"));
-        return ReflectionSupport.invokeMethod(method, target);
+    /** Returns false at the first callback that throws. */
+    private static <T> boolean before(SeedContext seed, Class<T> type, Callback<T> callback) {
+        return only(type, seed.extensions).stream()
+                .allMatch(one -> attempt(seed, () -> callback.call(one, seed.view())));
     }
 
-    private static Stream<Class<?>> interfacesOf(Class<?> type) {
-        return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(one -> Stream.of(one.getInterfaces()))
-                .filter(ModifierSupport::isPublic);
+    private static <T> void after(SeedContext seed, Class<T> type, Callback<T> callback) {
+        only(type, seed.extensions)
+                .reversed()
+                .forEach(one -> attempt(seed, () -> callback.call(one, seed.view())));
     }
 
-    /** Anything a test throws is its failure. */
-    private static void attempt(List<Throwable> thrown, Runnable body) {
+    private static <T> List<T> only(Class<T> type, List<Extension> extensions) {
+        return extensions.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    private static boolean attempt(SeedContext seed, Step step) {
         try {
-            body.run();
+            step.run();
+            return true;
         } catch (Throwable failure) {
-            thrown.add(
+            seed.thrown.add(
                     isOldAssumption(failure)
                             ? new TestAbortedException(failure.getMessage(), failure)
                             : failure);
+            return false;
         }
     }
 
@@ -122,21 +166,59 @@ public final class TestBody {
         return AnnotationSupport.findAnnotatedMethods(instance.getClass(), kind, order);
     }
 
-    /** The test's instance last; before it those of the classes around it. */
-    private List<Object> instances(InjectedFields injected) {
-        List<Object> known = context.getRequiredTestInstances().getAllInstances();
-        List<Object> made = new ArrayList<>();
-        for (Object one : known) {
-            Constructor<?> constructor = Stream.of(one.getClass().getDeclaredConstructors())
+    private void instantiate(SeedContext seed) throws Exception {
+        seed.extensions.addAll(Extensions.of(context));
+        for (Object ofJUnit : context.getRequiredTestInstances().getAllInstances()) {
+            seed.extensions.removeAll(inFields(ofJUnit));
+        }
+        for (ExtensionContext ofClass : classContexts) {
+            List<Extension> extensions =
+                    ofClass == classContexts.getLast() ? seed.extensions : Extensions.of(ofClass);
+            Optional<Object> outer = seed.instances.reversed().stream().findFirst();
+            for (var one : only(TestInstancePreConstructCallback.class, extensions)) {
+                one.preConstructTestInstance(
+                        new Construction(ofClass.getRequiredTestClass(), outer),
+                        scope(one, seed, ofClass));
+            }
+            Constructor<?> constructor = Stream.of(
+                            ofClass.getRequiredTestClass().getDeclaredConstructors())
                     .filter(written -> !written.isSynthetic())
                     .findFirst()
                     .orElseThrow();
-            made.add(
-                    made.isEmpty()
-                            ? invoker.invoke(constructor)
-                            : invoker.invoke(constructor, made.get(made.size() - 1)));
-            injected.fill(made.get(made.size() - 1), one);
+            Object instance = seed.invoker().invoke(constructor, outer.orElse(null));
+            for (var one : only(TestInstancePostProcessor.class, extensions)) {
+                one.postProcessTestInstance(instance, scope(one, seed, ofClass));
+            }
+            seed.instances.add(instance);
+            seed.extensions.addAll(inFields(instance));
         }
-        return made;
+    }
+
+    /** The class's context, unless the extension asks for the test's, as it can from JUnit 5.12. */
+    private ExtensionContext scope(Extension one, SeedContext seed, ExtensionContext ofClass) {
+        boolean wantsTest = ReflectionSupport.findMethod(
+                        one.getClass(),
+                        "getTestInstantiationExtensionContextScope",
+                        ExtensionContext.class)
+                .map(method -> ReflectionSupport.invokeMethod(method, one, context.getRoot()))
+                .filter(scope -> scope.toString().equals("TEST_METHOD"))
+                .isPresent();
+        return wantsTest ? seed.view() : seed.view(ofClass);
+    }
+
+    private static List<Extension> inFields(Object instance) {
+        return AnnotationSupport.findAnnotatedFields(
+                        instance.getClass(), RegisterExtension.class, ModifierSupport::isNotStatic)
+                .stream()
+                .sorted(Comparator.comparingInt(
+                        field -> AnnotationSupport.findAnnotation(field, Order.class)
+                                .map(Order::value)
+                                .orElse(Order.DEFAULT)))
+                .flatMap(field ->
+                        ReflectionSupport.tryToReadFieldValue(field, instance)
+                                .toOptional()
+                                .stream())
+                .map(Extension.class::cast)
+                .toList();
     }
 }
