@@ -210,15 +210,22 @@ final class Search {
                 Executors.newFixedThreadPool(plan.folders().jobs(), Search::thread);
         Map<Long, Future<Optional<TrialResult>>> pending = new LinkedHashMap<>();
         try {
+            long first = kept.isEmpty() ? 1 : kept.getFirst();
+            pending.put(first, threads.submit(() -> firstResult(first, body)));
+            if (plan.test().isApplication()) {
+                // Alone, or other seeds would race with it for the static fields.
+                pending.get(first).get();
+            }
             LongStream.concat(
                             kept.stream().mapToLong(seed -> seed),
                             LongStream.rangeClosed(1, plan.seeds()))
-                    .distinct()
-                    .forEach(seed -> pending.put(seed, threads.submit(() -> result(seed, body))));
+                    .forEach(seed -> pending.computeIfAbsent(
+                            seed, _ -> threads.submit(() -> result(seed, body))));
             List<TrialResult> results = new ArrayList<>();
             for (Future<Optional<TrialResult>> one : pending.values()) {
                 Optional<TrialResult> result = one.get();
                 result.ifPresent(results::add);
+                result.ifPresent(own -> plan.publishDigest(own, context));
                 result.filter(TrialResult::isBroken).ifPresent(own -> note(own, context));
             }
             results.sort(Comparator.comparingLong(TrialResult::seed));
@@ -255,6 +262,18 @@ final class Search {
         } else if (isFirst && found.isKept()) {
             plan.corpus().keep(seed, found.kind());
         }
+    }
+
+    /**
+     * An application's first run sets static fields, such as a random id, and so takes other random
+     * values than its seed does later. The second run counts, unless only the first one fails.
+     */
+    private Optional<TrialResult> firstResult(long seed, TestBody body) {
+        if (!plan.test().isApplication()) {
+            return result(seed, body);
+        }
+        TrialResult cold = new Trial(plan, body, new Claims()).run(seed);
+        return result(seed, body).map(warm -> cold.isBroken() && !warm.isBroken() ? cold : warm);
     }
 
     /** Empty when the budget has ended, which stops neither the first seed nor a kept one. */

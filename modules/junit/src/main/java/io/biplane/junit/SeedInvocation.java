@@ -95,11 +95,23 @@ record SeedInvocation(
         Trial trial = new Trial(
                 plan, new TestBody(context), alone.map(Search::claims).orElseGet(Claims::new));
         Run run = reported(trial, wanted.part(), folder);
+        String repeated = "";
+        if (plan.test().isApplication()) {
+            TrialResult second =
+                    trial.run(seed, wanted.part(), Optional.empty()).result();
+            // The first run may have set static fields, which shifts its random values. A later one
+            // counts then, as in a search, unless that would hide a failure.
+            if (!isRepeated(run.result(), second)
+                    && (second.isBroken() || !run.result().isBroken())) {
+                run = reported(trial, wanted.part(), folder);
+            }
+            repeated = repetition(run.result(), second);
+        }
         TrialResult result = run.result();
+        plan.publishDigest(result, context);
         if (result.isBroken()) {
             // A known bug is looked at when its seed is asked for, and costs one run until then.
             boolean isKnown = (!why.isEmpty() || alone.isPresent()) && plan.isKnownBug(result);
-            String repeated = plan.test().isApplication() ? repetition(trial, result) : "";
             String text;
             try {
                 text = told(context, trial, run, wanted.part().isWhole() && !isKnown, folder);
@@ -147,12 +159,14 @@ record SeedInvocation(
         alone.ifPresent(search -> search.refuseWhatShowsNothing(List.of(result)));
     }
 
-    /** Runs a failure again, since an application may depend on more than its seed. */
-    private String repetition(Trial trial, TrialResult first) {
-        TrialResult second =
-                trial.run(wanted.seed(), wanted.part(), Optional.empty()).result();
+    private static boolean isRepeated(TrialResult first, TrialResult second) {
+        return second.kind().equals(first.kind()) && second.digests().equals(first.digests());
+    }
+
+    /** Compares a failure with another run: an application may depend on more than its seed. */
+    private static String repetition(TrialResult first, TrialResult second) {
         boolean isSameFailure = second.kind().equals(first.kind());
-        if (isSameFailure && second.digests().equals(first.digests())) {
+        if (isRepeated(first, second)) {
             return "\nThe seed ran twice, and the failure repeated exactly.\n";
         }
         return "\nThe seed ran twice, and did not repeat: the second run "

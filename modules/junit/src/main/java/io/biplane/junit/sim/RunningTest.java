@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.jdbc.thread.RunZone;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.instance.AlsoFailed;
 import io.biplane.junit.instance.TestMistake;
@@ -127,7 +128,7 @@ public final class RunningTest {
     public static Supplier<Optional<Throwable>> asApplication(Supplier<Optional<Throwable>> test) {
         return () -> {
             here().isApplication = true;
-            return Application.run(here(), test);
+            return RunZone.during(() -> Application.run(here(), test));
         };
     }
 
