@@ -36,6 +36,7 @@
     <module>modules/runner</module>
     <module>modules/report</module>
     <module>modules/junit</module>
+    <module>modules/spring</module>
     <module>modules/gateway</module>
     <module>modules/clustered</module>
     <module>modules/search</module>

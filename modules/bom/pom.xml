@@ -36,6 +36,7 @@
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-runner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-report</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.biplane</groupId><artifactId>biplane-spring</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-clustered</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.biplane</groupId><artifactId>biplane-search</artifactId><version>${project.version}</version></dependency>

@@ -37,6 +37,7 @@ class DependencyRulesTest {
             "runner",
             "report",
             "junit",
+            "spring",
             "gateway",
             "clustered",
             "search",
@@ -62,6 +63,17 @@ class DependencyRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("akka..", "scala..", "io.biplane.kernel..", "net.openhft..")
+                .check(MainClasses.ALL);
+    }
+
+    @Test
+    void only_its_own_module_uses_spring() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.biplane.spring..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.springframework..")
                 .check(MainClasses.ALL);
     }
 

@@ -29,6 +29,7 @@ class DeterminismRulesTest {
             "io.biplane.search",
             "io.biplane.cli",
             "io.biplane.junit",
+            "io.biplane.spring",
             "io.biplane.jdbc",
             "io.biplane.bench",
             "io.biplane.raft.truth",

@@ -1,0 +1,45 @@
+package io.biplane.jdbc.socket;
+
+import io.biplane.jdbc.thread.Turns;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URI;
+import java.util.Objects;
+import java.util.Properties;
+
+/** Sends a run's pgjdbc connections to the simulated cluster, whatever their URL names. */
+public final class Redirect {
+    private Redirect() {}
+
+    /** Applies to the calling thread's run, from now on. The URL is a {@link JdbcAddress}'s. */
+    public static void allTo(String url) {
+        URI address = URI.create(url.substring("jdbc:".length()));
+        Properties target = target(Objects.requireNonNull(Turns.current()));
+        target.setProperty("PGHOST", address.getHost());
+        target.setProperty("PGPORT", String.valueOf(address.getPort()));
+        target.setProperty("PGDBNAME", address.getPath().substring(1));
+        for (String parameter : address.getQuery().split("&")) {
+            String[] pair = parameter.split("=", 2);
+            target.setProperty(pair[0], pair[1]);
+        }
+    }
+
+    /**
+     * The agent passes each URL that pgjdbc has parsed through this. Parameters that a
+     * {@link JdbcAddress} does not have, such as timeouts, stay.
+     */
+    public static @Nullable Properties apply(@Nullable Properties parsed) {
+        Turns turns = Turns.current();
+        if (turns != null
+                && parsed != null
+                && !SimSocketFactory.class.getName().equals(parsed.getProperty("socketFactory"))) {
+            parsed.putAll(target(turns));
+        }
+        return parsed;
+    }
+
+    private static Properties target(Turns turns) {
+        return turns.local(Redirect.class, Properties.class, Properties::new);
+    }
+}
