@@ -8,6 +8,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.biplane.jdbc.agent.OtherRun;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.ref.ReferenceQueue;
+import java.lang.reflect.Method;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Timer;
 import java.util.TimerTask;
@@ -27,6 +33,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +42,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -571,6 +579,61 @@ public final class Programs {
         lock.unlock();
         OtherRun.holdUntilContended(lock);
         waiter.join();
+        return "";
+    }
+
+    /** As libraries do that also run on Java 17. */
+    public static Object threads_made_by_reflection() throws Throwable {
+        Runnable nap = () -> LockSupport.parkNanos(SECONDS.toNanos(100));
+        Method start = Thread.Builder.class.getMethod("start", Runnable.class);
+        takes(100, () -> ((Thread) start.invoke(Thread.ofVirtual(), nap)).join());
+        MethodHandle virtual = MethodHandles.publicLookup()
+                .findStatic(
+                        Executors.class,
+                        "newVirtualThreadPerTaskExecutor",
+                        MethodType.methodType(ExecutorService.class));
+        for (Object made : List.of(
+                (ExecutorService) virtual.invokeExact(),
+                Executors.class.getMethod("newCachedThreadPool").invoke(null),
+                ScheduledThreadPoolExecutor.class.getConstructor(int.class).newInstance(1))) {
+            try (ExecutorService pool = (ExecutorService) made) {
+                takes(100, () -> pool.submit(nap).get());
+            }
+        }
+        // The caller's access to a private method must still count.
+        return Programs.class.getDeclaredMethod("load", Object.class).invoke(null, "key");
+    }
+
+    private static String load(Object key) {
+        LockSupport.parkNanos(SECONDS.toNanos(10));
+        return "value of " + key;
+    }
+
+    public static Object a_wait_inside_compute_if_absent() throws Exception {
+        Map<String, String> cache = new ConcurrentHashMap<>();
+        AtomicInteger loads = new AtomicInteger();
+        Function<String, String> loader = key -> load(key) + loads.incrementAndGet();
+        takes(10, () -> together(3, () -> cache.computeIfAbsent("a", loader)));
+        assertThat(cache).containsOnly(Map.entry("a", "value of a1"));
+
+        // Enough keys to share bins and to resize the table.
+        takes(
+                10,
+                () -> together(
+                        40, () -> cache.computeIfAbsent("k" + loads.incrementAndGet(), loader)));
+        takes(30, () -> together(3, () -> cache.merge("a", "!", (old, _) -> load(old))));
+
+        Thread loading = started(() -> cache.computeIfAbsent("stale", loader));
+        Thread.sleep(1_000);
+        takes(9, () -> assertThat(cache.remove("stale")).startsWith("value of stale"));
+        loading.join();
+        assertThatThrownBy(() -> cache.compute("a", (key, _) -> cache.compute(key, (_, _) -> "")))
+                .hasMessage("Recursive update");
+        return "";
+    }
+
+    public static Object a_cleaner_thread() throws Exception {
+        takes(5, () -> assertThat(new ReferenceQueue<>().remove(5_000)).isNull());
         return "";
     }
 

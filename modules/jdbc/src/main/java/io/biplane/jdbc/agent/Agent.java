@@ -1,50 +1,36 @@
 package io.biplane.jdbc.agent;
 
+import io.biplane.jdbc.thread.Origin;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
-import java.net.URL;
-import java.security.CodeSource;
 import java.security.ProtectionDomain;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The Java agent: {@code -javaagent:biplane-jdbc.jar[=PACKAGE,…]}. It rewrites classes that are
- * loaded from a folder, the supported libraries, and the listed packages with their subpackages.
+ * The Java agent: {@code -javaagent:biplane-jdbc.jar[=exclude=PACKAGE,…]}. It rewrites all classes
+ * but those of the JDK and the {@link Exclusions}.
  */
 public final class Agent implements ClassFileTransformer {
-    private static final List<String> LIBRARIES =
-            List.of("org/postgresql/", "com/zaxxer/hikari/", "org/flywaydb/", "org/hibernate/");
-
-    /**
-     * The simulator and what it runs on, and pgjdbc's cleaner: its thread serves the whole JVM and
-     * waits for the garbage collector.
-     */
-    private static final List<String> NEVER = List.of(
-            "io/biplane/",
-            "akka/",
-            "scala/",
-            "org/objectweb/asm/",
-            "org/postgresql/util/LazyCleaner");
-
     private static volatile @Nullable Agent installed;
 
-    private final List<String> packages = new ArrayList<>(LIBRARIES);
     private final List<String> problems = new CopyOnWriteArrayList<>();
+    private final Exclusions exclusions;
 
-    Agent(String options) {
-        for (String listed : options.split(",")) {
-            String name = listed.strip();
-            if (name.matches("[\\p{L}_][\\p{L}\\d_]*(\\.[\\p{L}_][\\p{L}\\d_]*)*")) {
-                packages.add(name.replace('.', '/') + "/");
-            } else if (!name.isEmpty()) {
-                problems.add("the agent's option '" + name + "' is not a package: list packages"
-                        + " with commas, as in -javaagent:biplane-jdbc.jar=com.acme,org.jooq");
-            }
+    Agent(String option) {
+        this.exclusions = exclusionsOf(option, problems);
+    }
+
+    private static Exclusions exclusionsOf(String option, List<String> problems) {
+        try {
+            return new Exclusions(option);
+        } catch (IllegalArgumentException bad) {
+            problems.add(bad.getMessage());
+            return new Exclusions("");
         }
     }
 
@@ -56,6 +42,7 @@ public final class Agent implements ClassFileTransformer {
             // Loads the rewriter now, and not in the middle of loading another class.
             Class.forName(ClassRewriter.class.getName());
             Class.forName(Replacements.class.getName());
+            Origin.track();
             instrumentation.addTransformer(agent);
         } catch (ClassNotFoundException | LinkageError missing) {
             agent.problems.add("the agent needs biplane-junit and its dependencies on the JVM's own"
@@ -80,15 +67,10 @@ public final class Agent implements ClassFileTransformer {
         if (!agent.problems.isEmpty()) {
             return Optional.of(agent.problems.get(0));
         }
-        return agent.rewrites(
-                        test.getClassLoader(),
-                        test.getName().replace('.', '/'),
-                        test.getProtectionDomain())
+        return agent.rewrites(test.getClassLoader(), test.getName().replace('.', '/'))
                 ? Optional.empty()
-                : Optional.of(
-                        "the agent does not rewrite " + test.getName() + ". Keep the test outside"
-                                + " io.biplane, and list its package if it is in a jar, as in"
-                                + " -javaagent:biplane-jdbc.jar=com.acme");
+                : Optional.of("the agent does not rewrite " + test.getName() + ". Keep the test"
+                        + " outside io.biplane and the packages that the agent excludes");
     }
 
     @Override
@@ -98,39 +80,21 @@ public final class Agent implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] classFile) {
-        if (loader == null || name == null || !rewrites(loader, name, domain)) {
+        if (loader == null || name == null || !rewrites(loader, name)) {
             return null;
         }
         try {
             return ClassRewriter.rewrite(classFile, loader);
         } catch (RuntimeException failed) {
             // The JVM would drop the exception and load the class as it is.
-            problems.add("the agent cannot rewrite " + name.replace('/', '.') + ": " + failed);
+            problems.add("the agent cannot rewrite " + name.replace('/', '.') + ": " + failed
+                    + ". Exclude its package, as in " + Exclusions.EXAMPLE);
             return null;
         }
     }
 
-    private boolean rewrites(ClassLoader loader, String name, @Nullable ProtectionDomain domain) {
-        return !isIn(NEVER, name)
-                && (isIn(packages, name) || isFromFolder(domain))
-                && seesHooks(loader);
-    }
-
-    private static boolean isIn(List<String> prefixes, String name) {
-        for (String prefix : prefixes) {
-            if (name.startsWith(prefix)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isFromFolder(@Nullable ProtectionDomain domain) {
-        CodeSource source = domain == null ? null : domain.getCodeSource();
-        URL location = source == null ? null : source.getLocation();
-        return location != null
-                && location.getProtocol().equals("file")
-                && location.getPath().endsWith("/");
+    private boolean rewrites(ClassLoader loader, String name) {
+        return !exclusions.contains(name) && seesHooks(loader);
     }
 
     private static boolean seesHooks(ClassLoader loader) {

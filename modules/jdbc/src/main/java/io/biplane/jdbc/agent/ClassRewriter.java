@@ -18,6 +18,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 import java.lang.invoke.LambdaMetafactory;
+import java.util.BitSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -41,21 +42,31 @@ final class ClassRewriter extends ClassVisitor {
 
     private final ClassReader original;
     private final Replacements replacements;
+    private final BitSet candidates;
     private String className = "";
     private int version;
     private boolean isInterface;
+    private int methods;
     private int bridges;
 
-    private ClassRewriter(ClassReader original, ClassVisitor next, Replacements replacements) {
+    private ClassRewriter(
+            ClassReader original, ClassVisitor next, Replacements replacements, BitSet candidates) {
         super(Opcodes.ASM9, next);
         this.original = original;
         this.replacements = replacements;
+        this.candidates = candidates;
     }
 
-    static byte[] rewrite(byte[] classFile, ClassLoader loader) {
+    /** Returns null if the class needs no change. */
+    static byte @Nullable [] rewrite(byte[] classFile, ClassLoader loader) {
         ClassReader reader = new ClassReader(classFile);
+        Replacements replacements = new Replacements(loader);
+        BitSet candidates = Candidates.of(reader, replacements);
+        if (candidates.isEmpty()) {
+            return null;
+        }
         ClassWriter writer = new ClassWriter(reader, 0);
-        reader.accept(new ClassRewriter(reader, writer, new Replacements(loader)), 0);
+        reader.accept(new ClassRewriter(reader, writer, replacements, candidates), 0);
         return writer.toByteArray();
     }
 
@@ -87,6 +98,9 @@ final class ClassRewriter extends ClassVisitor {
             String descriptor,
             @Nullable String signature,
             String @Nullable [] exceptions) {
+        if (!candidates.get(methods++)) {
+            return super.visitMethod(access, name, descriptor, signature, exceptions);
+        }
         boolean isSynchronized = (access & (Opcodes.ACC_SYNCHRONIZED | Opcodes.ACC_NATIVE))
                 == Opcodes.ACC_SYNCHRONIZED;
         MethodVisitor out = super.visitMethod(
@@ -168,8 +182,7 @@ final class ClassRewriter extends ClassVisitor {
             } else if (replacement instanceof Bridged bridged && !isSuperCall && canBridge(call)) {
                 bridge(call.asStatic(Type.getObjectType(owner)), bridged.body()).emit(mv);
             } else if (className.equals(PGJDBC_STARTUP)
-                    && owner.equals("java/util/TimeZone")
-                    && name.equals("getDefault")) {
+                    && Replacements.isDefaultZone(owner, name)) {
                 SESSION_TIME_ZONE.emit(mv);
             } else {
                 call.emit(mv);

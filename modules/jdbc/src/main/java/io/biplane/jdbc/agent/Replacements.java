@@ -1,22 +1,12 @@
 package io.biplane.jdbc.agent;
 
 import io.biplane.jdbc.hook.ExecutorHooks;
+import io.biplane.jdbc.hook.Hooks;
+import io.biplane.jdbc.hook.Hooks.Hook;
 import io.biplane.jdbc.hook.RandomHooks;
-import io.biplane.jdbc.hook.Replaces;
-import io.biplane.jdbc.hook.ThreadHooks;
+import io.biplane.jdbc.hook.ReflectionHooks;
 import io.biplane.jdbc.hook.TimeHooks;
-import io.biplane.jdbc.hook.WaitHooks;
-import io.biplane.jdbc.substitute.SeededRandom;
-import io.biplane.jdbc.substitute.SeededSecureRandom;
-import io.biplane.jdbc.substitute.SimCompletionService;
-import io.biplane.jdbc.substitute.SimFutureTask;
-import io.biplane.jdbc.substitute.SimLock;
-import io.biplane.jdbc.substitute.SimReadWriteLock;
-import io.biplane.jdbc.substitute.SimScheduledPool;
-import io.biplane.jdbc.substitute.SimSynchronousQueue;
-import io.biplane.jdbc.substitute.SimThreadPool;
-import io.biplane.jdbc.substitute.SimTimer;
-import io.biplane.jdbc.substitute.SimTimerTask;
+import io.biplane.jdbc.socket.Redirect;
 
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
@@ -24,14 +14,13 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -39,27 +28,6 @@ import java.util.function.Consumer;
 
 /** The closed list of JDK classes and methods that the agent replaces. */
 public final class Replacements {
-    /** Each replaces its superclass. */
-    private static final List<Class<?>> SUBSTITUTES = List.of(
-            SimLock.class,
-            SimReadWriteLock.class,
-            SimSynchronousQueue.class,
-            SimThreadPool.class,
-            SimScheduledPool.class,
-            SimFutureTask.class,
-            SimCompletionService.class,
-            SimTimer.class,
-            SimTimerTask.class,
-            SeededRandom.class,
-            SeededSecureRandom.class);
-
-    private static final List<Class<?>> HOOK_CLASSES = List.of(
-            ThreadHooks.class,
-            WaitHooks.class,
-            ExecutorHooks.class,
-            TimeHooks.class,
-            RandomHooks.class);
-
     /** Types and methods that need no rewriting, because what they return or run is replaced. */
     private static final Set<String> INDIRECTLY_COVERED = Set.of(
             "java/lang/Thread.<init>",
@@ -74,7 +42,16 @@ public final class Replacements {
             "java/util/concurrent/locks/Condition",
             "java/util/concurrent/locks/Lock",
             "java/util/concurrent/locks/ReentrantReadWriteLock$ReadLock",
-            "java/util/concurrent/locks/ReentrantReadWriteLock$WriteLock");
+            "java/util/concurrent/locks/ReentrantReadWriteLock$WriteLock",
+            "org/awaitility/Awaitility",
+            "org/mockito/BDDMockito",
+            "org/mockito/Mockito");
+
+    /** The types that a {@code ConcurrentHashMap} has at a call site. Other maps need no hook. */
+    private static final Set<String> MAPS = Set.of(
+            "java/util/Map",
+            "java/util/concurrent/ConcurrentMap",
+            "java/util/concurrent/ConcurrentHashMap");
 
     private static final String RANDOM = "java/util/Random";
     private static final String THREAD_LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
@@ -91,14 +68,17 @@ public final class Replacements {
     private static final Call GENERATOR = Call.of(RandomHooks.class, "generator", Object.class);
     private static final Call IS_SIMULATED = Call.of(ExecutorHooks.class, "isSimulated");
     private static final Call COMMON_POOL = Call.of(ExecutorHooks.class, "commonPool");
+    private static final Call OPERANDS =
+            Call.of(ReflectionHooks.class, "operands", Method.class, Object.class, Object[].class);
+    private static final Call CONSTRUCTOR =
+            Call.of(ReflectionHooks.class, "constructor", Constructor.class);
+    private static final Call REDIRECT = Call.of(Redirect.class, "apply", Properties.class);
+
+    /** Of the methods that are replaced without a hook of the same name. */
+    private static final Set<String> OTHER_NAMES =
+            Set.of("<init>", "now", "invoke", "newInstance", "getDefault", "parseURL");
 
     private static final Map<String, String> SUBSTITUTE_NAMES = new HashMap<>();
-
-    /** By the name of the method that they replace. */
-    private static final Map<String, List<Hook>> HOOKS = new HashMap<>();
-
-    /** @param descriptor of the method that is replaced */
-    private record Hook(Class<?> owner, boolean isStatic, String descriptor, Call replacement) {}
 
     /** Code that takes the place of a call. */
     sealed interface Replacement {}
@@ -110,17 +90,8 @@ public final class Replacements {
     record Bridged(Consumer<Bridge> body) implements Replacement {}
 
     static {
-        SUBSTITUTES.forEach(type -> SUBSTITUTE_NAMES.put(
+        Hooks.SUBSTITUTES.forEach(type -> SUBSTITUTE_NAMES.put(
                 Type.getInternalName(type.getSuperclass()), Type.getInternalName(type)));
-        for (Class<?> hooks : HOOK_CLASSES) {
-            for (Method method : hooks.getDeclaredMethods()) {
-                Replaces replaces = method.getAnnotation(Replaces.class);
-                if (replaces != null) {
-                    HOOKS.computeIfAbsent(method.getName(), name -> new ArrayList<>())
-                            .add(hook(method, replaces));
-                }
-            }
-        }
     }
 
     private final Supertypes supertypes;
@@ -128,17 +99,6 @@ public final class Replacements {
     /** @param loader of the classes whose calls are looked up */
     public Replacements(ClassLoader loader) {
         this.supertypes = new Supertypes(loader);
-    }
-
-    private static Hook hook(Method method, Replaces replaces) {
-        Call call = Call.of(method);
-        if (replaces.staticOf() != void.class) {
-            return new Hook(replaces.staticOf(), true, call.descriptor(), call);
-        }
-        Type[] parameters = Type.getArgumentTypes(method);
-        String descriptor = Type.getMethodDescriptor(
-                Type.getReturnType(method), Arrays.copyOfRange(parameters, 1, parameters.length));
-        return new Hook(method.getParameterTypes()[0], false, descriptor, call);
     }
 
     /**
@@ -150,8 +110,30 @@ public final class Replacements {
         return SUBSTITUTE_NAMES.containsKey(owner) && !name.equals("getInstance")
                 || INDIRECTLY_COVERED.contains(owner)
                 || INDIRECTLY_COVERED.contains(owner + "." + name)
+                || replaces(owner, name, descriptor);
+    }
+
+    /** A quick test by a method's name; false means that no call of it is replaced. */
+    static boolean mayReplace(String name) {
+        return !Hooks.named(name).isEmpty()
+                || OTHER_NAMES.contains(name)
+                || isDraw(name)
+                || name.endsWith("Async");
+    }
+
+    /** Whether calls of a method are replaced, at least in some classes. */
+    boolean replaces(String owner, String name, String descriptor) {
+        return of(new Call(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false)) != null
                 || of(new Call(Opcodes.INVOKESTATIC, owner, name, descriptor, false)) != null
-                || of(new Call(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false)) != null;
+                || isDefaultZone(owner, name);
+    }
+
+    static boolean isDefaultZone(String owner, String name) {
+        return owner.equals("java/util/TimeZone") && name.equals("getDefault");
+    }
+
+    private static boolean isDraw(String name) {
+        return name.startsWith("next") || RANDOM_STREAMS.contains(name);
     }
 
     /** The class to construct or extend in the place of a class, which may be the same. */
@@ -165,19 +147,29 @@ public final class Replacements {
         if (call.isConstructor()) {
             return ofConstructor(call);
         }
-        for (Hook hook : HOOKS.getOrDefault(call.name(), List.of())) {
+        for (Hook hook : Hooks.named(call.name())) {
             if (hook.isStatic() == call.isStatic()
                     && hook.descriptor().equals(call.descriptor())
-                    && supertypes.isA(call.owner(), hook.owner())) {
-                return new Inline(hook.replacement()::emit);
+                    && (hook.owner() == Map.class
+                            ? MAPS.contains(call.owner()) && call.opcode() != Opcodes.INVOKESPECIAL
+                            : supertypes.isA(call.owner(), hook.owner()))) {
+                return new Inline(code -> Call.of(hook.replacement()).emit(code));
             }
+        }
+        if (call.name().equals("invoke") && call.owner().equals("java/lang/reflect/Method")) {
+            return new Inline(code -> invoke(call, code));
+        }
+        if (call.name().equals("newInstance")
+                && call.owner().equals("java/lang/reflect/Constructor")) {
+            return new Inline(code -> newInstance(call, code));
+        }
+        if (call.name().equals("parseURL") && call.owner().equals("org/postgresql/Driver")) {
+            return sequence(call, REDIRECT);
         }
         if (call.name().equals("now") && call.owner().startsWith("java/time/")) {
             return ofNow(call);
         }
-        if (!call.isStatic()
-                && GENERATORS.contains(call.owner())
-                && (call.name().startsWith("next") || RANDOM_STREAMS.contains(call.name()))) {
+        if (!call.isStatic() && GENERATORS.contains(call.owner()) && isDraw(call.name())) {
             return new Bridged(bridge -> draw(call, bridge));
         }
         if (call.name().endsWith("Async")
@@ -215,6 +207,32 @@ public final class Replacements {
             first.emit(code);
             second.emit(code);
         });
+    }
+
+    /** Passes the three operands through the hook, and unpacks the array that it returns. */
+    private static void invoke(Call call, MethodVisitor code) {
+        OPERANDS.emit(code);
+        code.visitInsn(Opcodes.DUP);
+        element(code, 0, Method.class);
+        code.visitInsn(Opcodes.SWAP);
+        code.visitInsn(Opcodes.DUP);
+        element(code, 1, Object.class);
+        code.visitInsn(Opcodes.SWAP);
+        element(code, 2, Object[].class);
+        call.emit(code);
+    }
+
+    private static void element(MethodVisitor code, int index, Class<?> type) {
+        code.visitInsn(Opcodes.ICONST_0 + index);
+        code.visitInsn(Opcodes.AALOAD);
+        code.visitTypeInsn(Opcodes.CHECKCAST, Type.getInternalName(type));
+    }
+
+    private static void newInstance(Call call, MethodVisitor code) {
+        code.visitInsn(Opcodes.SWAP);
+        CONSTRUCTOR.emit(code);
+        code.visitInsn(Opcodes.SWAP);
+        call.emit(code);
     }
 
     private static void draw(Call call, Bridge bridge) {

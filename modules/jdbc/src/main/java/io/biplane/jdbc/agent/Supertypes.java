@@ -6,30 +6,59 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Answers subtype questions from class files, since a transformer must not load classes. */
-record Supertypes(ClassLoader loader) {
-    private static final String OBJECT = "java/lang/Object";
+final class Supertypes {
+    /** By class loader and internal name, the types of the JDK that a class is or inherits from. */
+    private static final Map<ClassLoader, Map<String, List<Class<?>>>> KNOWN =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final ClassLoader loader;
+    private final Map<String, List<Class<?>>> known;
+
+    Supertypes(ClassLoader loader) {
+        this.loader = loader;
+        this.known = KNOWN.computeIfAbsent(loader, _ -> new ConcurrentHashMap<>());
+    }
 
     /** Whether a class, by its internal name, is or extends a class of the JDK. */
     boolean isA(String name, Class<?> type) {
         if (type == Object.class) {
             return true;
         }
-        if (name.startsWith("java/")) {
-            return isJdkSubtype(name, type);
+        for (Class<?> inherited : jdkTypesOf(name)) {
+            if (type.isAssignableFrom(inherited)) {
+                return true;
+            }
         }
-        return parentsOf(name).stream()
-                .anyMatch(parent -> !parent.equals(OBJECT) && isA(parent, type));
+        return false;
     }
 
-    private static boolean isJdkSubtype(String name, Class<?> type) {
+    private List<Class<?>> jdkTypesOf(String name) {
+        List<Class<?>> types = known.get(name);
+        if (types == null) {
+            types = name.startsWith("java/")
+                    ? jdkType(name)
+                    : parentsOf(name).stream()
+                            .flatMap(parent -> jdkTypesOf(parent).stream())
+                            .distinct()
+                            .toList();
+            known.put(name, types);
+        }
+        return types;
+    }
+
+    private static List<Class<?>> jdkType(String name) {
         try {
-            return type.isAssignableFrom(Class.forName(
+            return List.of(Class.forName(
                     name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader()));
         } catch (ClassNotFoundException ofLaterJava) {
-            return false;
+            return List.of();
         }
     }
 

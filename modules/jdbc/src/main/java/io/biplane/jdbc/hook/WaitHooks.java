@@ -8,6 +8,8 @@ import io.biplane.jdbc.thread.Waits;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -224,6 +226,23 @@ public final class WaitHooks {
             throws InterruptedException {
         return QueueWaits.forRoom(queue, unit.toNanos(timeout))
                 && queue.offerLast(item, timeout, unit);
+    }
+
+    /** The garbage collector delivers nothing in a run, so that a seed does not depend on it. */
+    @Replaces
+    public static <T> @Nullable Reference<? extends T> remove(ReferenceQueue<T> queue, long millis)
+            throws InterruptedException {
+        if (AppThread.current() == null || millis < 0) {
+            return queue.remove(millis);
+        }
+        Waits.until("the garbage collector", () -> false, ThreadHooks.timeout(millis, 0));
+        return null;
+    }
+
+    @Replaces
+    public static <T> @Nullable Reference<? extends T> remove(ReferenceQueue<T> queue)
+            throws InterruptedException {
+        return AppThread.current() == null ? queue.remove() : remove(queue, 0);
     }
 
     /** The class narrows the erased return type, so the hook for the interface does not match. */

@@ -1,6 +1,7 @@
 package io.biplane.jdbc.socket;
 
 import io.biplane.jdbc.tap.Taps;
+import io.biplane.jdbc.thread.Origin;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.sqlserver.port.ConnectionSecrets;
@@ -17,8 +18,7 @@ import java.util.TreeMap;
 public final class Sockets {
     private static final String FOREIGN_THREAD = "' is not an application thread of a running"
             + " @BiplaneTest, so it cannot use the simulated database. Connect in the test or in"
-            + " @BeforeEach. If a library started the thread, add its package to the agent, as in"
-            + " -javaagent:biplane-jdbc.jar=com.acme";
+            + " @BeforeEach, on threads that are started there by code that the agent rewrites. ";
 
     private static final String STALE = "this connection belongs to a test or seed that has ended."
             + " Open connections and pools in the test or in @BeforeEach, and do not keep them in"
@@ -62,6 +62,10 @@ public final class Sockets {
     static Sockets current() throws SocketException {
         Turns turns = Turns.current();
         if (turns == null) {
+            Turns used = Turns.ofForeignThread();
+            if (used != null && used.time() instanceof Listener listener) {
+                listener.misused(foreignThread());
+            }
             throw new SocketException(foreignThread());
         }
         return turns.local(Sockets.class, Sockets.class, () -> {
@@ -127,7 +131,8 @@ public final class Sockets {
     }
 
     private static String foreignThread() {
-        return "thread '" + Thread.currentThread().getName() + FOREIGN_THREAD;
+        return "thread '" + Thread.currentThread().getName() + FOREIGN_THREAD
+                + Origin.ofCurrentThread();
     }
 
     private void deliver(BorderOutput output) {

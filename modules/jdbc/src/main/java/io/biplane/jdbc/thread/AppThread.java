@@ -37,6 +37,7 @@ public final class AppThread {
 
     private final Turns turns;
     private final Thread thread;
+    private final Origin origin = Origin.here(Origin.current());
 
     /** The thread that parks for this one: its carrier until it has started. */
     private volatile Thread parker;
@@ -85,6 +86,10 @@ public final class AppThread {
 
     Thread thread() {
         return thread;
+    }
+
+    Origin origin() {
+        return origin;
     }
 
     /** Whether it is taken for housekeeping. Virtual threads are daemons whatever they do. */

@@ -22,6 +22,11 @@ final class Stacks {
         return threads.stream().map(Stacks::of).collect(Collectors.joining());
     }
 
+    static String text(StackTraceElement frame) {
+        return frame.getClassName() + "." + frame.getMethodName() + "(" + frame.getFileName() + ":"
+                + frame.getLineNumber() + ")";
+    }
+
     private static String of(AppThread one) {
         Thread thread = one.thread();
         Wait wait = one.wait;
@@ -39,9 +44,7 @@ final class Stacks {
                         .filter(frame ->
                                 PLUMBING.stream().noneMatch(frame.getClassName()::startsWith))
                         .limit(FRAMES_MAX)
-                        .map(frame -> "\n    at " + frame.getClassName() + "."
-                                + frame.getMethodName() + "(" + frame.getFileName() + ":"
-                                + frame.getLineNumber() + ")")
+                        .map(frame -> "\n    at " + text(frame))
                         .collect(Collectors.joining())
                 + "\n";
     }

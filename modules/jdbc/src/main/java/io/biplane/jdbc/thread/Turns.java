@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,6 +28,9 @@ public final class Turns {
      */
     private static final long STALL_NANOS = 300_000_000_000L;
 
+    /** The runs of this JVM that have not ended. */
+    private static final List<Turns> RUNNING = new CopyOnWriteArrayList<>();
+
     private final VirtualTime time;
     private final long limitNanos;
     private final SimRandom order;
@@ -40,6 +44,8 @@ public final class Turns {
     private final Map<Object, Object> locals = new IdentityHashMap<>();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final List<Throwable> unretrieved = new CopyOnWriteArrayList<>();
+    private final Libraries libraries = new Libraries();
+    private final AtomicBoolean hasIntruder = new AtomicBoolean();
 
     private volatile AppThread holder;
     private volatile long progress;
@@ -68,12 +74,31 @@ public final class Turns {
         threads.add(test);
         known.put(test.thread(), test);
         AppThread.bind(test);
+        Origin.track();
+        RUNNING.add(this);
     }
 
     /** The run of the calling thread, or null if that is not an application thread. */
     public static @Nullable Turns current() {
         AppThread me = AppThread.current();
         return me == null ? null : me.turns();
+    }
+
+    /**
+     * The run that a foreign thread works for: the one in which it was made, or else the only one.
+     * Null if there is none or several.
+     */
+    public static @Nullable Turns ofForeignThread() {
+        Turns maker = Origin.current().run();
+        List<Turns> running = List.copyOf(RUNNING);
+        if (maker != null && (running.contains(maker) || running.isEmpty())) {
+            return maker;
+        }
+        return running.size() == 1 ? running.getFirst() : null;
+    }
+
+    public Libraries libraries() {
+        return libraries;
     }
 
     public VirtualTime time() {
@@ -105,9 +130,15 @@ public final class Turns {
         isSignalled = true;
     }
 
-    /** Fails the test when it ends. Any thread may call this. */
+    /**
+     * Fails the test when it ends. A foreign thread's report ends the run at its next wait, and
+     * comes first, since it explains the other failures.
+     */
     public void report(Throwable failure) {
-        if (!isEnding) {
+        if (current() == null && hasIntruder.compareAndSet(false, true)) {
+            failures.addFirst(failure);
+            isEnding = true;
+        } else if (!isEnding) {
             failures.add(failure);
         }
     }
@@ -168,13 +199,14 @@ public final class Turns {
     }
 
     /**
-     * Waits for the threads that are not daemons, as the JVM does before it exits.
+     * Waits for the threads that are not daemons, as the JVM does before it exits. Those that are
+     * idle inside a library do not count.
      *
      * @return the stacks of those that still run after the timeout; empty if there are none
      */
     public String awaitOthers(long timeoutNanos) {
         Supplier<List<AppThread>> left = () -> threads.stream()
-                .filter(one -> one != test && !one.thread().isDaemon())
+                .filter(one -> one != test && !one.thread().isDaemon() && !libraries.isIdle(one))
                 .toList();
         Waits.uninterruptibly("other threads to end", () -> left.get().isEmpty(), timeoutNanos);
         return Stacks.of(left.get());
@@ -189,6 +221,8 @@ public final class Turns {
         isEnding = true;
         test.block(new Wait("other threads to end", () -> true, 0, Wait.Kind.UNINTERRUPTIBLE));
         AppThread.bind(null);
+        RUNNING.remove(this);
+        failures.addAll(libraries.failures());
         return List.copyOf(failures);
     }
 
@@ -228,7 +262,12 @@ public final class Turns {
         AssertionError failure =
                 new AssertionError("thread '" + thread.getName() + "' threw " + thrown, thrown);
         failure.setStackTrace(thrown.getStackTrace());
-        report(failure);
+        AppThread dying = isEnding ? null : find(thread);
+        if (dying != null && !(thrown instanceof Error) && libraries.haveStarted(dying)) {
+            libraries.noteEscaped(failure);
+        } else {
+            report(failure);
+        }
     }
 
     void remove(AppThread thread) {
@@ -332,6 +371,7 @@ public final class Turns {
     void abandon() {
         isEnding = true;
         isAbandoned = true;
+        RUNNING.remove(this);
         threads.forEach(AppThread::release);
     }
 
@@ -348,7 +388,7 @@ public final class Turns {
     }
 
     /** Whether the thread that has the turn is choosing the next one or running the simulation. */
-    boolean isScheduling() {
+    public boolean isScheduling() {
         return isScheduling;
     }
 

@@ -50,9 +50,8 @@ public final class Watchdog {
             return Optional.empty();
         }
         String why = isBlocked
-                ? "is blocked on something that is not simulated. If its stack shows a library, add"
-                        + " that package to the agent, as in -javaagent:biplane-jdbc.jar=com.acme;"
-                        + " otherwise use a lock, latch, queue or future to wait"
+                ? "is blocked on something that is not simulated. Wait with a lock, latch, queue or"
+                        + " future, in a package that the agent does not exclude"
                 : "never waits, so no other thread runs and no time passes. Add Thread.sleep or"
                         + " Thread.onSpinWait to its loop";
         String message =

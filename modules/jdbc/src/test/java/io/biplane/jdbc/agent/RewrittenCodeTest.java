@@ -1,6 +1,7 @@
 package io.biplane.jdbc.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.base.random.SimRandom;
 import io.biplane.jdbc.thread.Turns;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -50,7 +52,9 @@ class RewrittenCodeTest {
                 return loaded;
             }
             try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
-                byte[] rewritten = ClassRewriter.rewrite(in.readAllBytes(), this);
+                byte[] original = in.readAllBytes();
+                byte[] rewritten =
+                        Objects.requireNonNullElse(ClassRewriter.rewrite(original, this), original);
                 return defineClass(name, rewritten, 0, rewritten.length);
             } catch (IOException unreadable) {
                 throw new ClassNotFoundException(name, unreadable);
@@ -198,14 +202,25 @@ class RewrittenCodeTest {
     /** In pgjdbc 42.7.7 its thread would keep the turn, and every test would fail. */
     @Test
     void the_cleaner_of_pgjdbc_is_not_rewritten() throws IOException {
-        assertThat(transformed("org/postgresql/util/LazyCleaner")).isNull();
-        assertThat(transformed("org/postgresql/util/SharedTimer")).isNotNull();
+        assertThat(transformed("", "org/postgresql/util/LazyCleaner")).isNull();
+        assertThat(transformed("", "org/postgresql/util/SharedTimer")).isNotNull();
     }
 
-    private static byte[] transformed(String name) throws IOException {
+    @Test
+    void any_jar_is_rewritten_unless_it_is_excluded() throws IOException {
+        String library = "org/assertj/core/internal/Futures";
+        assertThat(transformed("", library)).isNotNull();
+        assertThat(transformed("com.acme,org.assertj", library)).isNotNull();
+        assertThat(transformed("exclude=com.acme,org.assertj", library)).isNull();
+        assertThat(transformed("exclude=org.assert", library)).isNotNull();
+        assertThatThrownBy(() -> new Exclusions("exlude=com.acme"))
+                .hasMessageContaining("'exlude=com.acme' is not a package");
+    }
+
+    private static byte[] transformed(String option, String name) throws IOException {
         ClassLoader loader = Agent.class.getClassLoader();
         try (InputStream in = loader.getResourceAsStream(name + ".class")) {
-            return new Agent("").transform(loader, name, null, null, in.readAllBytes());
+            return new Agent(option).transform(loader, name, null, null, in.readAllBytes());
         }
     }
 

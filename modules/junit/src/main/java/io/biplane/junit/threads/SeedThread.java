@@ -1,5 +1,7 @@
 package io.biplane.junit.threads;
 
+import io.biplane.jdbc.thread.Origin;
+import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Watchdog;
 
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -63,6 +65,7 @@ public final class SeedThread {
      */
     public static <T> T call(String what, Supplier<T> run) {
         FutureTask<T> task = new FutureTask<>(run::get);
+        Origin.track();
         SeedThread own = new SeedThread(task);
         own.group.run = Optional.of(own);
         own.thread.start();
@@ -197,6 +200,7 @@ public final class SeedThread {
     IllegalStateException calledFromHere() {
         IllegalStateException complaint = complaint();
         foreignCall.compareAndSet(null, complaint);
+        watchdog.map(_ -> Turns.ofForeignThread()).ifPresent(turns -> turns.report(complaint));
         return complaint;
     }
 
@@ -205,6 +209,6 @@ public final class SeedThread {
                 + Thread.currentThread().getName()
                 + "': use what a @BiplaneTest is given in the"
                 + " test itself, in @BeforeEach or @AfterEach, on the thread they are called on;"
-                + " in a constructor it can only be kept");
+                + " in a constructor it can only be kept. " + Origin.ofCurrentThread());
     }
 }
