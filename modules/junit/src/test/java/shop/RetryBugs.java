@@ -1,14 +1,20 @@
 package shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 
 import javax.sql.DataSource;
 
@@ -52,6 +58,31 @@ public class RetryBugs {
             user.execute();
             missing.setString(1, "tea");
             missing.execute();
+        }
+    }
+
+    @BiplaneTest(seeds = 1)
+    void hides_its_errors(DataSource db, Chaos chaos, SimClock clock) throws SQLException {
+        try (Connection connection = db.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t (k INT8 PRIMARY KEY, v STRING)");
+            statement.execute("CREATE USER ann WITH PASSWORD 'hunter2'");
+            for (int i = 0; i < 2; i++) {
+                var _ = catchThrowable(() -> statement.execute(
+                        "SELECT " + "k + 1000000, ".repeat(20) + "k\nFROM missing -- <b>"));
+            }
+            clock.run("1s");
+            chaos.failCommit();
+            for (int i = 0; i < 20; i++) {
+                long key = i / 2;
+                var _ = catchThrowable(() -> WeakMoments.insert(connection, key));
+            }
+            ResultSet server = statement.executeQuery("SELECT now()::STRING");
+            server.next();
+            Instant midnight = Instant.parse("2026-01-01T00:00:00Z");
+            assertThat(Duration.between(midnight, Instant.now()))
+                    .isCloseTo(clock.now(), Duration.ofMillis(1));
+            throw new AssertionError("postgres://ann:hunter2@db at " + server.getString(1));
         }
     }
 

@@ -2,10 +2,12 @@ package io.biplane.junit;
 
 import io.biplane.junit.instance.TestName;
 import io.biplane.junit.shrink.Part;
+import io.biplane.junit.shrink.SqlRecord;
 import io.biplane.report.page.StoryText;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.observe.MessageText;
 import io.biplane.testbed.result.ErrorTotal;
@@ -14,6 +16,7 @@ import io.biplane.testbed.result.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -107,7 +110,7 @@ final class FailureText {
             text.append("\nthe swarm chose ").append(String.join(", ", drawn));
         }
         about.forEach(line -> text.append("\n").append(line));
-        text.append("\n").append(failed.detail());
+        text.append("\n").append(Secrets.redactText(failed.detail())).append(told.connections());
         failed.run()
                 .ifPresent(run -> run.variants().forEach(variant -> {
                     String label = variant.variant().label();
@@ -127,10 +130,11 @@ final class FailureText {
                     text.append(errors.isEmpty() ? "" : "\n\nErrors of clients");
                     errors.forEach(error -> text.append("\n  ").append(error.line()));
                 }));
-        text.append(told.connections());
         failed.run()
                 .ifPresent(
                         run -> text.append("\n\nreport  ").append(folder.resolve("report.html")));
+        Path log = folder.resolve(SqlRecord.LOG_FILE);
+        text.append(Files.exists(log) ? "\nSQL     " + log : "");
         return text.append("\n").toString();
     }
 

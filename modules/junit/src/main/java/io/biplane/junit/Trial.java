@@ -7,6 +7,7 @@ import io.biplane.junit.seeds.SkippedVariant;
 import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.Shrinker.Removable;
+import io.biplane.junit.shrink.SqlRecord;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.sim.Claims;
 import io.biplane.junit.sim.RunningTest;
@@ -101,7 +102,7 @@ final class Trial {
      *
      * @param course what there was in it
      * @param removable what of it, besides steps, may be left out without making another test of it
-     * @param connections see {@link TestTrace#connections}
+     * @param connections see {@link SqlRecord#summary}
      */
     record Run(TrialResult result, Course course, Set<Removable> removable, String connections) {
         private static Run of(TrialResult result, Leader leader) {
@@ -121,7 +122,7 @@ final class Trial {
             if (isOfMany || leader.thrown.isPresent() && leader.trace.isAboutClients()) {
                 removable.clear();
             }
-            return new Run(result, leader.course, removable, leader.trace.connections());
+            return new Run(result, leader.course, removable, leader.trace.sql().summary());
         }
     }
 
@@ -187,7 +188,7 @@ final class Trial {
             leader = leaders.get();
             VariantResult result;
             try {
-                result = new BiplaneEngine().drive(request, scenario, leader, RunObserver.NONE);
+                result = drive(request, scenario, leader);
             } catch (RunCrashed crash) {
                 results.addAll(crash.results());
                 RunCrashed told = crash.results().isEmpty() ? crash : crash.with(results);
@@ -229,6 +230,21 @@ final class Trial {
                                 plan.test(), seed, Optional.of(all), leader.thrown.get())
                         : TrialResult.of(RunResult.of(header, counted), answered),
                 leader);
+    }
+
+    /** Runs one variant, and adds its application's connections to its folder and its result. */
+    private static VariantResult drive(RunRequest request, Scenario scenario, Leader leader) {
+        Optional<Path> folder = BiplaneEngine.folder(request, scenario);
+        folder.ifPresent(_ -> leader.trace.beReported());
+        try {
+            VariantResult result =
+                    new BiplaneEngine().drive(request, scenario, leader, RunObserver.NONE);
+            return result.with(result.details().with(leader.trace.sql().lanes()));
+        } finally {
+            String log = leader.trace.sql().log();
+            folder.filter(_ -> !log.isEmpty())
+                    .ifPresent(path -> write(path.resolve(SqlRecord.LOG_FILE), log));
+        }
     }
 
     /** With what the test had thrown before. */
@@ -358,6 +374,11 @@ final class Trial {
             this.file = file;
             this.seed = seed;
             this.trace = trace;
+        }
+
+        @Override
+        public boolean startsAtMidnight() {
+            return plan.test().isApplication();
         }
 
         @Override

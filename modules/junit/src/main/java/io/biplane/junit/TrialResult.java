@@ -17,6 +17,7 @@ import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.testbed.result.Outcome;
 
 import org.opentest4j.MultipleFailuresError;
@@ -162,7 +163,7 @@ record TrialResult(
                 THE_TEST,
                 CheckResult.Kind.ALWAYS,
                 Outcome.BROKEN,
-                kind + ": " + detail.strip().replaceAll("\\s+", " "),
+                kind + ": " + Secrets.redactText(detail).strip().replaceAll("\\s+", " "),
                 OptionalLong.of(variant.trace().endedAtNanos()),
                 Optional.empty(),
                 kind,

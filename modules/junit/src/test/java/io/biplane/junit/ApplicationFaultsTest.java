@@ -1,6 +1,7 @@
 package io.biplane.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import shop.WeakMoments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** The faults that are aimed at an application, and what its failures print. */
@@ -65,6 +67,41 @@ class ApplicationFaultsTest {
         assertThat(failure(launch(
                         "retries_an_ambiguous_commit", "biplane.seed", "1", "biplane.only", only)))
                 .contains(part("(?s)(Faults\n.*)\nreport", failure));
+    }
+
+    @Test
+    void a_failure_shows_the_sql_in_its_message_log_and_report() throws IOException {
+        Launched launched = launch("hides_its_errors", "biplane.seed", "1");
+        String failure = failure(launched);
+        Path run = launched.attached().get(0);
+        String log = Files.readString(run.resolve("statements.log"));
+        String report = Files.readString(run.resolve("report.html"));
+        String select = "SELECT " + "k + 1000000, ".repeat(20) + "k";
+
+        assertThat(failure)
+                .containsSubsequence(
+                        "Refused statements\n",
+                        ", the last of 2\n      " + select + "\n      FROM missing -- <b>\n"
+                                + "      ERROR 42P01 relation \"missing\" does not exist\n",
+                        ", the last of 9\n      INSERT INTO t VALUES ($1) [9]\n      ERROR 23505",
+                        "DETAIL: Key (k)=(9) already exists",
+                        "\nFaults\n",
+                        "statements.log");
+        assertThat(log.lines().filter(line -> line.contains("INSERT INTO t"))).hasSize(20);
+        assertThat(log).contains(select + "\\nFROM missing", "[0] -> ERROR 40001", "closed");
+        assertThat(report)
+                .contains(">connection 1 to n", "<title>committed\n", "<title>rolled back\n")
+                .containsPattern("<title>fault-1: fail_commit on connection 1")
+                .doesNotContain("-- <b>");
+        assertThat(List.of(failure, log, report)).noneMatch(text -> text.contains("hunter2"));
+
+        double inLog = Double.parseDouble(part("(\\S+) +connection.*SELECT now", log));
+        assertThat(Double.parseDouble(part("(\\S+)s  SELECT now", failure)))
+                .isCloseTo(inLog, within(0.001));
+        assertThat(Double.parseDouble(part("at 2026-01-01 00:00:([0-9.]+)", failure)))
+                .isCloseTo(inLog, within(0.05));
+        assertThat(Files.readString(run.resolve("nodes/n1.log")))
+                .containsPattern(" 0\\.000000 I .* scenario zero");
     }
 
     @Test

@@ -132,7 +132,7 @@ public final class BiplaneEngine implements ScenarioEngine {
             RunRequest request, Scenario scenario, Driver driver, RunObserver observer) {
         try (VariantRun run = new VariantRun(
                 request,
-                new World.Plan(scenario, isWireChecked),
+                new World.Plan(scenario, isWireChecked, driver.startsAtMidnight()),
                 folder(request, scenario),
                 observer)) {
             return run.run(driver);
@@ -178,7 +178,7 @@ public final class BiplaneEngine implements ScenarioEngine {
     }
 
     /** The run's folder; one below it for each variant when there are several. */
-    private static Optional<Path> folder(RunRequest request, Scenario scenario) {
+    public static Optional<Path> folder(RunRequest request, Scenario scenario) {
         return request.header().scenarios().size() == 1
                 ? request.folder()
                 : request.folder()

@@ -122,6 +122,7 @@ final class VariantRun implements AutoCloseable {
         this.loads = world.loads();
         this.scraper = new Scraper(recording.isKept() ? world.clusters().all() : List.of());
         recording.watch(world.clusters().all());
+        recording.countFrom(world.midnightNanos());
         this.stop = new Stop(scenario.variant(), simulation());
         this.facts = new RunFacts(world.addresses());
         scenario.loads().forEach(load -> facts.regions(load.name(), load.regions()));

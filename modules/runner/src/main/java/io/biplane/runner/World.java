@@ -11,6 +11,7 @@ import io.biplane.kernel.disk.DeviceSpec;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kernel.sim.SimulationBuilder;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.budget.Convergence;
 import io.biplane.runner.replication.Rehearsal;
@@ -70,7 +71,14 @@ final class World {
     /** For a setting to reach every server. Our choice: servers look each second. */
     private static final int SETTINGS_PATIENCE_SECONDS = 30;
 
+    /** For the set-up of a run that starts at midnight. Our choice: twice the usual time. */
+    private static final long LEAD_NANOS = 10_000_000_000L;
+
+    private static final long MINUTE_NANOS = 60_000_000_000L;
+    private static final String ZERO_STREAM = "scenario.zero";
+
     private final Scenario scenario;
+    private final long midnightNanos;
     private final Simulation simulation;
     private final Map<BuggifyPoint, Long> buggifiedBeforeFork = new EnumMap<>(BuggifyPoint.class);
     private final SimClusters clusters;
@@ -100,14 +108,23 @@ final class World {
      * What a world is made of.
      *
      * @param isWireChecked whether hosts get what is read from messages' bytes
+     * @param startsAtMidnight see {@link io.biplane.runner.driven.Driver#startsAtMidnight}
      */
-    record Plan(Scenario scenario, boolean isWireChecked) {}
+    record Plan(Scenario scenario, boolean isWireChecked, boolean startsAtMidnight) {
+        Plan(Scenario scenario, boolean isWireChecked) {
+            this(scenario, isWireChecked, false);
+        }
+    }
 
     /** @param made told of the simulation before anything is drawn */
     World(Plan plan, OperationListener listener, Consumer<Simulation> made) {
         this.scenario = plan.scenario();
+        this.midnightNanos = plan.startsAtMidnight()
+                ? LEAD_NANOS + phaseNanos(new SimRandom(seedOfPast(0), ZERO_STREAM))
+                : 0;
         this.simulation = Simulation.builder()
                 .seed(seedOfPast(0))
+                .wallEpochNanos(SimulationBuilder.EPOCH_NANOS - midnightNanos)
                 .exploreInterleavings(scenario.environment().exploresInterleavings())
                 .stopOnBugs(true)
                 .drawnPhases(!scenario.environment().lockstep())
@@ -216,13 +233,27 @@ final class World {
      */
     void settle() {
         simulation.network().loss(scenario.environment().network().lossFraction());
-        long periodNanos = scenario.environment().timings().liveness().heartbeatNanos();
-        long phaseNanos = scenario.environment().lockstep()
-                ? 0
-                : simulation.random("scenario.zero").nextLong(periodNanos);
-        simulation.runFor(SETTLE_NANOS + phaseNanos);
+        if (midnightNanos == 0) {
+            simulation.runFor(SETTLE_NANOS + phaseNanos(simulation.random(ZERO_STREAM)));
+        } else {
+            // After a long set-up, the zero is at a whole minute.
+            long lateNanos = Math.max(0, simulation.nowNanos() + SETTLE_NANOS - midnightNanos);
+            simulation.runUntil(
+                    midnightNanos + Math.ceilDiv(lateNanos, MINUTE_NANOS) * MINUTE_NANOS);
+        }
         long zeroNanos = simulation.nowNanos();
         simulation.decisions().start(() -> simulation.taskNowNanos() - zeroNanos);
+    }
+
+    private long phaseNanos(SimRandom random) {
+        return scenario.environment().lockstep()
+                ? 0
+                : random.nextLong(scenario.environment().timings().liveness().heartbeatNanos());
+    }
+
+    /** The instant of the simulation at which wall clocks show midnight. */
+    long midnightNanos() {
+        return midnightNanos;
     }
 
     /**

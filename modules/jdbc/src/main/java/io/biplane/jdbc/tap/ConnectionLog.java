@@ -1,32 +1,38 @@
 package io.biplane.jdbc.tap;
 
 import io.biplane.base.id.NodeId;
+import io.biplane.jdbc.tap.LoggedStatement.State;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.OptionalLong;
 
-/** The last statements of one connection. */
+/** The statements of one connection: the last ones, or all if the run has a report. */
 public final class ConnectionLog {
     /** Our choice: a short transaction with its BEGIN and COMMIT. */
     private static final int STATEMENTS_MAX = 6;
 
     private final long number;
     private final String port;
-    private final LongSupplier clock;
+    private final Taps taps;
+    private final long openedNanos;
+    private final List<LoggedStatement> all = new ArrayList<>();
     private final Deque<LoggedStatement> statements = new ArrayDeque<>();
     private @Nullable NodeId node;
+    private OptionalLong closedNanos = OptionalLong.empty();
     private long usedNanos;
     private long idleSinceNanos = Long.MAX_VALUE;
 
-    ConnectionLog(long number, String port, LongSupplier clock) {
+    ConnectionLog(long number, String port, Taps taps) {
         this.number = number;
         this.port = port;
-        this.clock = clock;
+        this.taps = taps;
+        this.openedNanos = taps.nowNanos();
     }
 
     /** From 1, in the order in which the application connected. */
@@ -44,7 +50,21 @@ public final class ConnectionLog {
         return Optional.ofNullable(node);
     }
 
-    /** The oldest first. */
+    public long openedNanos() {
+        return openedNanos;
+    }
+
+    /** When the client closed it, or a fault reset it. */
+    public OptionalLong closedNanos() {
+        return closedNanos;
+    }
+
+    /** The oldest first; none without {@link Taps#keepAll}. */
+    public List<LoggedStatement> allStatements() {
+        return List.copyOf(all);
+    }
+
+    /** The last few, the oldest first. */
     public List<LoggedStatement> statements() {
         return List.copyOf(statements);
     }
@@ -54,7 +74,7 @@ public final class ConnectionLog {
     }
 
     boolean isIdle() {
-        return idleSinceNanos < clock.getAsLong();
+        return idleSinceNanos < taps.nowNanos();
     }
 
     void connected(NodeId gateway) {
@@ -62,25 +82,44 @@ public final class ConnectionLog {
     }
 
     void becameIdle() {
-        idleSinceNanos = clock.getAsLong();
+        idleSinceNanos = taps.nowNanos();
+        if (!all.isEmpty()) {
+            all.getLast().markEndOfTransaction();
+        }
+    }
+
+    void closed() {
+        closedNanos = OptionalLong.of(taps.nowNanos());
     }
 
     LoggedStatement add(StatementText text) {
-        usedNanos = clock.getAsLong();
+        usedNanos = taps.nowNanos();
         idleSinceNanos = Long.MAX_VALUE;
         LoggedStatement statement = new LoggedStatement(text, usedNanos);
         keep(statement);
+        if (taps.keepsAll()) {
+            all.add(statement);
+        }
         return statement;
     }
 
-    void end(LoggedStatement statement, String result) {
-        usedNanos = clock.getAsLong();
-        statement.end(result, usedNanos);
+    void end(LoggedStatement statement, State state, String result) {
+        usedNanos = taps.nowNanos();
+        statement.end(state, result, usedNanos);
     }
 
-    /** Keeps the statement that failed, in place of those of its batch that the server skips. */
-    void skip(List<LoggedStatement> skipped, LoggedStatement failed) {
-        skipped.forEach(statements::remove);
+    /**
+     * Keeps the statement that has failed among the last ones, in place of those of its batch that
+     * the server skips.
+     */
+    void fail(LoggedStatement failed, ServerError error, List<LoggedStatement> skipped) {
+        usedNanos = taps.nowNanos();
+        failed.fail(error, usedNanos);
+        taps.refusals().add(this, failed, error);
+        for (LoggedStatement statement : skipped) {
+            statement.end(State.SKIPPED, "skipped", usedNanos);
+            statements.remove(statement);
+        }
         if (!statements.contains(failed)) {
             keep(failed);
         }

@@ -1,5 +1,6 @@
 package io.biplane.jdbc.tap;
 
+import io.biplane.jdbc.tap.LoggedStatement.State;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sqlserver.pgwire.message.CancelKey;
 import io.biplane.sqlserver.pgwire.message.ClientStream;
@@ -229,7 +230,7 @@ final class Exchange {
             case COMMAND_COMPLETE -> completed(body.text());
             case 'I' -> completed("ok");
             case 's' -> completed("more rows follow");
-            case ERROR -> failed(body);
+            case ERROR -> failed(ServerError.of(body));
             case 'K' -> log.connected(new CancelKey(body.i32(), 0).node());
             case READY_FOR_QUERY -> {
                 return ready(body.u8());
@@ -244,7 +245,7 @@ final class Exchange {
     private void completed(String tag) {
         LoggedStatement first = first();
         if (first != null) {
-            log.end(first, tag);
+            log.end(first, State.SUCCEEDED, tag);
             last = first;
             List<Effect> effects = first.text().effects();
             if (completedCount < effects.size()) {
@@ -257,19 +258,8 @@ final class Exchange {
         }
     }
 
-    private void failed(MessageBody fields) {
-        String code = "";
-        String message = "";
-        for (int name = fields.u8(); name != 0; name = fields.u8()) {
-            String value = fields.text();
-            code = name == 'C' ? value : code;
-            message = name == 'M' ? value : message;
-        }
-        failed(code, message);
-    }
-
     /** Logs an error, which may also be of a login, a Parse alone, or an idle connection. */
-    void failed(String code, String message) {
+    void failed(ServerError error) {
         writes.failed();
         LoggedStatement statement = first();
         if (statement == null && !pending.isEmpty() && lastParsed == null) {
@@ -280,13 +270,12 @@ final class Exchange {
             statement = log.add(
                     lastParsed == null || pending.isEmpty() ? StatementText.NONE : lastParsed);
         }
-        log.end(statement, statement.text().error(code, message));
         List<LoggedStatement> batch = new ArrayList<>();
         while (!pending.isEmpty() && !pending.getFirst().endsBatch()) {
             batch.add(Objects.requireNonNull(pending.remove().statement()));
         }
         batch.remove(statement);
-        log.skip(batch, statement);
+        log.fail(statement, error, batch);
     }
 
     private List<String> ready(int next) {
@@ -299,6 +288,9 @@ final class Exchange {
         }
         List<String> committed = writes.ready(status == 'I');
         committing = committed.isEmpty() ? null : last;
+        if (committing != null) {
+            committing.markCommitted();
+        }
         last = null;
         return committed;
     }
@@ -306,8 +298,8 @@ final class Exchange {
     /** A read or write has failed. A reply may still come, as after a timeout. */
     void interrupted(@Nullable String reason) {
         LoggedStatement first = first();
-        if (first != null && first.result().isEmpty()) {
-            log.end(first, "no reply: " + reason);
+        if (first != null && first.state() == State.PENDING) {
+            log.end(first, State.UNANSWERED, "no reply: " + reason);
         }
     }
 
@@ -323,7 +315,7 @@ final class Exchange {
 
     private void broke(@Nullable LoggedStatement statement, String result) {
         if (statement != null) {
-            log.end(statement, result);
+            log.end(statement, State.UNANSWERED, result);
         }
         pending.clear();
         isLost = true;

@@ -1,43 +1,123 @@
 package io.biplane.jdbc.tap;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Locale;
 
-/** A statement that the application sent, and its result once that is known. */
+/**
+ * A statement that the application sent, and its result once that is known. Times are the run's.
+ */
 public final class LoggedStatement {
     private final StatementText text;
     private final long sentNanos;
     private long endedNanos;
-    private String result = "";
+    private State state = State.PENDING;
+    private String result = "no reply yet";
+    private @Nullable ServerError error;
+    private boolean hasCommitted;
+    private boolean endsTransaction;
+
+    /** What the client knows of a statement. */
+    public enum State {
+        PENDING,
+        SUCCEEDED,
+        FAILED,
+        /** The server has skipped it, after an error in its batch. */
+        SKIPPED,
+        /** The connection has broken or timed out. */
+        UNANSWERED
+    }
 
     LoggedStatement(StatementText text, long sentNanos) {
         this.text = text;
         this.sentNanos = sentNanos;
+        this.endedNanos = sentNanos;
     }
 
     StatementText text() {
         return text;
     }
 
-    /** Empty while it is under way. */
-    String result() {
-        return result;
+    public long sentNanos() {
+        return sentNanos;
     }
 
-    void end(String outcome, long nowNanos) {
+    /** {@link #sentNanos} while it is pending. */
+    public long endedNanos() {
+        return endedNanos;
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /** Whether writes were committed with it, even if the client does not know. */
+    public boolean hasCommitted() {
+        return hasCommitted;
+    }
+
+    /** Whether no transaction was open after it. */
+    public boolean endsTransaction() {
+        return endsTransaction;
+    }
+
+    /** Whether it has ended a transaction by a rollback. */
+    public boolean hasRolledBack() {
+        return endsTransaction && result.equals("ROLLBACK");
+    }
+
+    void end(State next, String outcome, long nowNanos) {
+        state = next;
         result = outcome;
+        error = null;
         endedNanos = nowNanos;
+    }
+
+    void fail(ServerError failure, long nowNanos) {
+        end(State.FAILED, "", nowNanos);
+        error = failure;
+    }
+
+    void markCommitted() {
+        hasCommitted = true;
+    }
+
+    void markEndOfTransaction() {
+        endsTransaction = true;
+    }
+
+    boolean isSameError(LoggedStatement other) {
+        return error != null
+                && other.error != null
+                && error.code().equals(other.error.code())
+                && text.hasSameSql(other.text);
     }
 
     /** {@code 1.204s DELETE FROM t WHERE k = $1 [7] -> DELETE 1 (2.1 ms)}, with padding. */
     public String line() {
-        String sent = String.format(Locale.ROOT, "%9.3fs  %s -> ", sentNanos / 1e9, text);
-        return result.isEmpty()
-                ? sent + "no reply yet"
-                : sent
-                        + String.format(
-                                Locale.ROOT,
-                                "%s (%.1f ms)",
-                                result,
-                                (endedNanos - sentNanos) / 1e6);
+        return String.format(
+                Locale.ROOT,
+                "%9.3fs  %s -> %s%s",
+                sentNanos / 1e9,
+                text.brief(),
+                error == null ? result : text.briefError(error),
+                latency());
+    }
+
+    /** The statement and its parameters, redacted but not cut. It may have several lines. */
+    public String fullText() {
+        return text.full();
+    }
+
+    /** The same of its command tag or error. */
+    public String fullResult() {
+        return error == null ? result : text.fullError(error);
+    }
+
+    /** In parentheses after a blank; empty while it is pending. */
+    public String latency() {
+        return state == State.PENDING
+                ? ""
+                : String.format(Locale.ROOT, " (%.1f ms)", (endedNanos - sentNanos) / 1e6);
     }
 }

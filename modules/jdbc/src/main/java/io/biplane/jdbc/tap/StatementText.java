@@ -6,25 +6,20 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sqlserver.pgwire.message.FrontendMessage;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * A statement and its parameters as a log prints them: on one short line, and without secrets.
- *
- * @param oids the types that the client declared for the first parameters
- * @param isSensitive whether its values may be secrets
- * @param effects of each statement; only a simple query has several
+ * A statement and its parameters. Most are never printed, so secrets are removed when one is, and
+ * no method returns the client's own text.
  */
-record StatementText(
-        String sql,
-        List<Integer> oids,
-        boolean isSensitive,
-        List<Effect> effects,
-        List<String> parameters) {
+final class StatementText {
     static final StatementText UNKNOWN = of("(unreadable statement)", List.of());
     static final StatementText NONE = of("(no statement)", List.of());
 
@@ -34,40 +29,83 @@ record StatementText(
     private static final int MESSAGE_CHARS = 110;
     private static final int PARAMETERS_MAX = 8;
 
-    /** In a class of its own because the constants above need it. */
-    private static final class Syntax {
-        static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}]+");
+    private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}]+");
+
+    private final String sql;
+
+    /** The types that the client declared for the first parameters. */
+    private final List<Integer> oids;
+
+    private final List<Effect> effects;
+    private final FrontendMessage.@Nullable Bind bind;
+
+    private StatementText(
+            String sql,
+            List<Integer> oids,
+            List<Effect> effects,
+            FrontendMessage.@Nullable Bind bind) {
+        this.sql = sql;
+        this.oids = oids;
+        this.effects = effects;
+        this.bind = bind;
     }
 
     static StatementText of(String sql, List<Integer> oids) {
-        String shown = shortened(Secrets.redactWithData(sql), SQL_CHARS);
-        return new StatementText(
-                shown.isEmpty() ? "(empty query)" : shown,
-                List.copyOf(oids.subList(0, Math.min(oids.size(), PARAMETERS_MAX))),
-                Secrets.isSensitive(sql),
-                Effect.of(sql),
-                List.of());
+        return new StatementText(sql, oids, Effect.of(sql), null);
     }
 
     /** The same statement with the values of a Bind. */
-    StatementText with(FrontendMessage.Bind bind) {
-        List<String> values = new ArrayList<>();
-        for (int i = 0; i < Math.min(bind.values().size(), PARAMETERS_MAX); i++) {
-            int index = i;
-            values.add(
-                    bind.values().get(i).map(bytes -> value(bind, index, bytes)).orElse("NULL"));
-        }
-        if (bind.values().size() > PARAMETERS_MAX) {
-            values.add("…");
-        }
-        return new StatementText(sql, oids, isSensitive, effects, values);
+    StatementText with(FrontendMessage.Bind values) {
+        return new StatementText(sql, oids, effects, values);
     }
 
-    private String value(FrontendMessage.Bind bind, int index, byte[] bytes) {
-        if (isSensitive) {
-            return Secrets.MASK;
+    /** Of each statement; only a simple query has several. */
+    List<Effect> effects() {
+        return effects;
+    }
+
+    /** Whether the texts are equal, whatever the parameters. */
+    boolean hasSameSql(StatementText other) {
+        return sql.equals(other.sql);
+    }
+
+    /** On one short line. */
+    String brief() {
+        return shown(
+                text -> shortened(text, SQL_CHARS),
+                value -> shortened(value, VALUE_CHARS),
+                PARAMETERS_MAX);
+    }
+
+    /** With nothing cut. */
+    String full() {
+        return shown(String::strip, value -> value, Integer.MAX_VALUE);
+    }
+
+    private String shown(
+            UnaryOperator<String> cutSql, UnaryOperator<String> cutValue, int parametersMax) {
+        String text = sql.isBlank() ? "(empty query)" : cutSql.apply(Secrets.redactWithData(sql));
+        if (bind == null || bind.values().isEmpty()) {
+            return text;
         }
-        List<Integer> formats = bind.parameterFormats();
+        boolean isSensitive = Secrets.isSensitive(sql);
+        List<String> values = new ArrayList<>();
+        for (int i = 0; i < Math.min(bind.values().size(), parametersMax); i++) {
+            byte[] bytes = bind.values().get(i).orElse(null);
+            values.add(
+                    bytes == null
+                            ? "NULL"
+                            : isSensitive ? Secrets.MASK : value(bind, i, bytes, cutValue));
+        }
+        if (bind.values().size() > parametersMax) {
+            values.add("…");
+        }
+        return text + " " + values;
+    }
+
+    private String value(
+            FrontendMessage.Bind values, int index, byte[] bytes, UnaryOperator<String> cut) {
+        List<Integer> formats = values.parameterFormats();
         boolean isBinary =
                 !formats.isEmpty() && formats.get(Math.min(index, formats.size() - 1)) != 0;
         Optional<Kind> kind =
@@ -79,7 +117,7 @@ record StatementText(
                 kind.filter(type -> type.category() == Kind.Category.NUMERIC).isPresent()
                         ? ""
                         : "'";
-        return text.map(value -> quote + shortened(Secrets.redactText(value), VALUE_CHARS) + quote)
+        return text.map(value -> quote + cut.apply(Secrets.redactText(value)) + quote)
                 .orElse("(" + bytes.length + " bytes)");
     }
 
@@ -91,21 +129,29 @@ record StatementText(
         }
     }
 
-    /** An error of this statement. Its message is left out if it could quote a secret. */
-    String error(String code, String message) {
-        return "ERROR " + code
-                + (isSensitive ? "" : " " + shortened(Secrets.redactText(message), MESSAGE_CHARS));
+    /** An error of this statement on one short line. */
+    String briefError(ServerError error) {
+        return error(error, shortened(Secrets.redactText(error.message()), MESSAGE_CHARS));
+    }
+
+    /** The same with its detail and hint, each on a line of its own. */
+    String fullError(ServerError error) {
+        return error(
+                error,
+                Secrets.redactText(error.message()
+                        + (error.detail().isEmpty() ? "" : "\nDETAIL: " + error.detail())
+                        + (error.hint().isEmpty() ? "" : "\nHINT: " + error.hint())));
+    }
+
+    /** The message is left out if it could quote a secret. */
+    private String error(ServerError error, String message) {
+        return "ERROR " + error.code() + (Secrets.isSensitive(sql) ? "" : " " + message);
     }
 
     private static String shortened(String text, int chars) {
-        String line = Syntax.BLANKS.matcher(text).replaceAll(" ").strip();
+        String line = BLANKS.matcher(text).replaceAll(" ").strip();
         return line.codePointCount(0, line.length()) <= chars
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, chars - 1)) + "…";
-    }
-
-    @Override
-    public String toString() {
-        return parameters.isEmpty() ? sql : sql + " " + parameters;
     }
 }

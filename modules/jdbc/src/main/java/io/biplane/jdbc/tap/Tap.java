@@ -145,7 +145,7 @@ public final class Tap {
             // A statement that has changed no row loses nothing by its rollback.
             if (!now.fault().isUnderWay() || exchange.hasWritten()) {
                 edited.report(ServerStream.Severity.ERROR, INJECTED);
-                exchange.failed(INJECTED.code(), "injected");
+                exchange.failed(new ServerError(INJECTED.code(), "injected", "", ""));
                 strikeIfUnderWay(now.fault());
             }
             return;

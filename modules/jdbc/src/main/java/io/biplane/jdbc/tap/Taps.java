@@ -28,6 +28,9 @@ public final class Taps {
     private final List<ConnectionFault> armed = new ArrayList<>();
     private final List<Runnable> commitListeners = new ArrayList<>();
     private final SortedSet<String> writtenTables = new TreeSet<>();
+    private final List<ConnectionLog> all = new ArrayList<>();
+    private final Refusals refusals = new Refusals();
+    private boolean keepsAll;
     private long connectionCount;
     private long commitCount;
 
@@ -36,9 +39,34 @@ public final class Taps {
         this.clock = clock;
     }
 
+    /** Keeps every connection and statement from now on, and not only the last ones. */
+    public void keepAll() {
+        keepsAll = true;
+    }
+
+    /** In the order in which they were opened; none without {@link #keepAll}. */
+    public List<ConnectionLog> all() {
+        return List.copyOf(all);
+    }
+
+    public Refusals refusals() {
+        return refusals;
+    }
+
+    boolean keepsAll() {
+        return keepsAll;
+    }
+
+    long nowNanos() {
+        return clock.getAsLong();
+    }
+
     /** Starts to follow a new connection to a node or a load balancer. */
     public Tap open(long number, String port, Wire wire) {
-        ConnectionLog log = new ConnectionLog(number, port, clock);
+        ConnectionLog log = new ConnectionLog(number, port, this);
+        if (keepsAll) {
+            all.add(log);
+        }
         open.add(log);
         connectionCount++;
         return new Tap(this, log, wire);
@@ -132,6 +160,7 @@ public final class Taps {
 
     void closed(ConnectionLog log) {
         if (open.remove(log)) {
+            log.closed();
             closed.add(log);
             if (closed.size() > CLOSED_MAX) {
                 closed.remove();

@@ -35,7 +35,8 @@ public final class TestTrace {
     private final Set<String> givenUp = new TreeSet<>();
     private final Set<String> remarks = new TreeSet<>();
 
-    private String connections = "";
+    private SqlRecord sql = SqlRecord.NONE;
+    private boolean isReported;
     private boolean isAboutClients;
     private boolean isCutShort;
     private boolean standsForLoad;
@@ -205,14 +206,23 @@ public final class TestTrace {
         remarks.add(line);
     }
 
-    /** Keeps the text on an application's faults and last statements, for a failure. */
-    public void noteConnections(String text) {
-        connections = text;
+    /** Notes that the run has a folder, before the test begins. */
+    public void beReported() {
+        isReported = true;
     }
 
-    /** That text; empty for a test without an application. */
-    public String connections() {
-        return connections;
+    /** Whether the run has a folder, for which all statements are kept. */
+    public boolean isReported() {
+        return isReported;
+    }
+
+    /** Keeps what an application's connections did. */
+    public void noteSql(SqlRecord record) {
+        sql = record;
+    }
+
+    public SqlRecord sql() {
+        return sql;
     }
 
     /** Each once, with a line break before it. */

@@ -129,7 +129,7 @@ final class Application implements VirtualTime, Sockets.Listener {
             failures.addAll(turns.end());
         }
         faults.end();
-        test.trace().noteConnections(report.text());
+        test.trace().noteSql(report.record());
         sockets.closeAll();
         // A misuse or a thread's exception is often why the test itself has failed.
         thrown.ifPresentOrElse(failures::add, () -> failures.addAll(turns.unretrieved()));

@@ -1,24 +1,30 @@
 package io.biplane.junit.sim;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.jdbc.tap.ConnectionLog;
 import io.biplane.jdbc.tap.LoggedStatement;
+import io.biplane.jdbc.tap.Refusals.Refusal;
 import io.biplane.jdbc.tap.Taps;
+import io.biplane.junit.shrink.SqlRecord;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.detail.ConnectionLane;
 import io.biplane.testbed.result.FaultWindow;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** What a failed application test prints about its faults and connections. */
+/** What an application test's failure and report show of its faults and connections. */
 @NullMarked
 final class ConnectionReport {
     /** Our choice: HikariCP's default pool, and two more. */
@@ -26,6 +32,9 @@ final class ConnectionReport {
 
     /** Our choice. A shrunk run has far fewer. */
     private static final int FAULTS_MAX = 10;
+
+    /** Our choice. */
+    private static final int REFUSALS_MAX = 5;
 
     private final RunningTest test;
     private final Taps taps;
@@ -36,22 +45,31 @@ final class ConnectionReport {
     /**
      * The connection that a fault struck.
      *
+     * @param connection its number; 0 for none
      * @param note follows the step's label
      * @param statements up to the one that was struck
      */
-    private record Victim(String note, List<LoggedStatement> statements) {}
+    private record Victim(long connection, String note, List<LoggedStatement> statements) {}
 
     ConnectionReport(RunningTest test, Taps taps) {
         this.test = test;
         this.taps = taps;
+        if (test.trace().isReported()) {
+            taps.keepAll();
+        }
     }
 
     void struck(String step, ConnectionLog connection) {
-        victims.put(step, new Victim("", connection.statements()));
+        victims.put(step, new Victim(connection.number(), "", connection.statements()));
     }
 
     void struckIdle(String step, ConnectionLog connection) {
-        victims.put(step, new Victim(" under idle connection " + connection.number(), List.of()));
+        victims.put(
+                step,
+                new Victim(
+                        connection.number(),
+                        " under idle connection " + connection.number(),
+                        List.of()));
     }
 
     Optional<SimNode> nodeOf(ConnectionLog connection) {
@@ -73,18 +91,67 @@ final class ConnectionReport {
                 + nodeOf(connection).map(node -> " to " + node.name()).orElse("");
     }
 
-    /** The sections on faults and statements, each after an empty line. */
-    String text() {
-        StringBuilder text = new StringBuilder();
-        List<FaultWindow> faults = test.run().windows().stream()
-                .filter(window -> !window.isMark() && !test.trace().ends().contains(window.step()))
+    /** Called when the application's threads have ended. */
+    SqlRecord record() {
+        List<FaultWindow> steps =
+                test.run().windows().stream().filter(window -> !window.isMark()).toList();
+        StringBuilder summary = new StringBuilder();
+        appendRefusals(summary);
+        appendFaults(steps, summary);
+        appendLastStatements(summary);
+        StatementLog log = new StatementLog();
+        steps.forEach(log::add);
+        List<ConnectionLane> lanes = new ArrayList<>();
+        for (ConnectionLog connection : taps.all()) {
+            String name = nameOf(connection);
+            List<ConnectionLane.Mark> faults = steps.stream()
+                    .filter(step -> victimOf(step).connection() == connection.number())
+                    .map(step -> new ConnectionLane.Mark(
+                            step.fromNanos(), step.step() + ": " + step.label()))
+                    .toList();
+            log.add(name, connection);
+            lanes.add(ConnectionLanes.of(name, connection, faults, test.nowNanos()));
+        }
+        return new SqlRecord(summary.toString(), lanes.isEmpty() ? "" : log.text(), lanes);
+    }
+
+    private Victim victimOf(FaultWindow fault) {
+        return victims.getOrDefault(fault.step(), new Victim(0, "", List.of()));
+    }
+
+    private void appendRefusals(StringBuilder text) {
+        List<Refusal> shown = taps.refusals().latest(REFUSALS_MAX);
+        long shownCount = shown.stream().mapToLong(Refusal::times).sum();
+        if (!shown.isEmpty()) {
+            long count = taps.refusals().count();
+            text.append("\n\nRefused statements")
+                    .append(shownCount == count ? "" : " (" + shownCount + " of " + count + ")");
+        }
+        for (Refusal refusal : shown) {
+            LoggedStatement statement = refusal.statement();
+            text.append(String.format(
+                    Locale.ROOT,
+                    "\n  %.3fs on %s%s\n%s",
+                    statement.sentNanos() / 1e9,
+                    nameOf(refusal.connection()),
+                    refusal.times() == 1 ? "" : ", the last of " + refusal.times(),
+                    (statement.fullText() + "\n" + statement.fullResult())
+                            .lines()
+                            .map(line -> "      " + Visible.line(line.replace("\t", "    ")))
+                            .collect(Collectors.joining("\n"))));
+        }
+    }
+
+    private void appendFaults(List<FaultWindow> steps, StringBuilder text) {
+        List<FaultWindow> faults = steps.stream()
+                .filter(window -> !test.trace().ends().contains(window.step()))
                 .toList();
         List<FaultWindow> shown =
                 faults.subList(Math.max(0, faults.size() - FAULTS_MAX), faults.size());
         text.append("\n\nFaults")
                 .append(faults.isEmpty() ? ": none" : part(shown.size(), faults.size()));
         for (FaultWindow fault : shown) {
-            Victim victim = victims.getOrDefault(fault.step(), new Victim("", List.of()));
+            Victim victim = victimOf(fault);
             text.append(String.format(
                     Locale.ROOT,
                     "\n  %s at %.3fs: %s%s",
@@ -94,6 +161,9 @@ final class ConnectionReport {
                     victim.note()));
             append(victim.statements(), text);
         }
+    }
+
+    private void appendLastStatements(StringBuilder text) {
         List<ConnectionLog> connections = taps.recent().stream()
                 .limit(CONNECTIONS_MAX)
                 .sorted(Comparator.comparingLong(ConnectionLog::number))
@@ -112,7 +182,6 @@ final class ConnectionReport {
             text.append("\n  ").append(nameOf(connection));
             append(connection.statements(), text);
         }
-        return text.toString();
     }
 
     private static String part(int shown, int all) {

@@ -1,6 +1,7 @@
 package io.biplane.junit.sim;
 
 import io.biplane.junit.instance.TestMistake;
+import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Null;
 import io.biplane.testbed.cluster.NodeSession;
@@ -46,8 +47,9 @@ final class RunSession implements Sql.Session {
     /** @param parameters null if the caller passed a single null */
     StatementResult run(String text, @Nullable Object @Nullable [] parameters) {
         if (isClosed || RunningTest.here() != test) {
-            throw RunningTest.mistake(new TestMistake("'" + text + "' uses a session that is closed"
-                    + " or belongs to another seed: open one with sql.session()"));
+            throw RunningTest.mistake(
+                    new TestMistake("'" + Secrets.redact(text) + "' uses a session that is closed"
+                            + " or belongs to another seed: open one with sql.session()"));
         }
         List<Object> values = parameters == null
                 ? List.of(Null.NULL)

@@ -64,7 +64,8 @@ record RunSql(String virtualCluster) implements Sql {
             if (BORDER.matcher(statement).lookingAt()) {
                 throw RunningTest.mistake(
                         new TestMistake(
-                                "'" + statement + "' in transaction(…), which begins and"
+                                "'" + Secrets.redact(statement)
+                                        + "' in transaction(…), which begins and"
                                         + " commits by itself: leave it out, or call that once for each transaction"));
             }
         }

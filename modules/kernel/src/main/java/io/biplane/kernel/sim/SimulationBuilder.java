@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public final class SimulationBuilder {
     /** 2026-01-01T00:00:00Z; our choice, a round date after Akka 2.8.5's change date. */
-    private static final long EPOCH_NANOS = 1_767_225_600L * 1_000_000_000L;
+    public static final long EPOCH_NANOS = 1_767_225_600L * 1_000_000_000L;
 
     private static final long STEPS_PER_MILLI_MAX = 10_000_000;
 

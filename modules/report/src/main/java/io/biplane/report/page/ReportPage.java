@@ -32,7 +32,10 @@ final class ReportPage {
         verdict();
         Glance.write(result, html);
         streams();
-        latency();
+        if (!ConnectionSection.replacesLatency(result)) {
+            latency();
+        }
+        ConnectionSection.write(result, html);
         stories();
         NextSteps.write(result, html);
         html.heading("phases", "Latency and errors per phase");

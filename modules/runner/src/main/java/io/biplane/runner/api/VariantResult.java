@@ -50,6 +50,11 @@ public record VariantResult(
         Findings findings,
         Course course,
         Details details) {
+    /** The same with other details. */
+    public VariantResult with(Details other) {
+        return new VariantResult(variant, verdict, trace, traffic, findings, course, other);
+    }
+
     /** The same, ended before its time by one more check, which is broken; no bound is judged. */
     public VariantResult endedBy(CheckResult broken) {
         List<CheckResult> checks = new ArrayList<>(findings.checks());

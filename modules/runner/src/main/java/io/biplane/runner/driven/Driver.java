@@ -11,4 +11,12 @@ public interface Driver {
      * end and the run is judged; what it throws ends the run as a crash.
      */
     void drive(DrivenRun run);
+
+    /**
+     * Whether wall clocks show midnight at the run's zero, so that an application's timestamps read
+     * like the run's instants. The clusters then idle a few seconds longer before the zero.
+     */
+    default boolean startsAtMidnight() {
+        return false;
+    }
 }

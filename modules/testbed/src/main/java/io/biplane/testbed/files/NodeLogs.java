@@ -54,6 +54,8 @@ public final class NodeLogs implements AutoCloseable {
 
     private OptionalLong zeroNanos = OptionalLong.empty();
 
+    private long originNanos;
+
     /** Opens them in {@code folder}, which is made if missing. */
     public NodeLogs(Path folder) {
         this(folder, StandardOpenOption.TRUNCATE_EXISTING);
@@ -85,6 +87,11 @@ public final class NodeLogs implements AutoCloseable {
     /** Tags the lines of these clusters' nodes with their virtual cluster; before they boot. */
     public void watch(List<SimCluster> clusters) {
         clusters.forEach(tags::watch);
+    }
+
+    /** Lets the first column count from another instant of the simulation; before any line. */
+    public void countFrom(long simulationNanos) {
+        originNanos = simulationNanos;
     }
 
     /** Those of the calling thread's run; empty if it writes none. */
@@ -158,7 +165,7 @@ public final class NodeLogs implements AutoCloseable {
             writer.write(String.format(
                     Locale.ROOT,
                     "%12.6f %s [%s] %s\n",
-                    simulationNanos / 1e9,
+                    (simulationNanos - originNanos) / 1e9,
                     level,
                     tag,
                     Visible.line(text)));

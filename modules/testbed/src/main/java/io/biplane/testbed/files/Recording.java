@@ -25,6 +25,11 @@ public final class Recording implements AutoCloseable {
         logs.ifPresent(kept -> kept.watch(clusters));
     }
 
+    /** See {@link NodeLogs#countFrom}. */
+    public void countFrom(long simulationNanos) {
+        logs.ifPresent(kept -> kept.countFrom(simulationNanos));
+    }
+
     /** Whether there are files. */
     public boolean isKept() {
         return files.isPresent();

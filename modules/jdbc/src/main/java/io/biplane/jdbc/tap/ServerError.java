@@ -1,0 +1,34 @@
+package io.biplane.jdbc.tap;
+
+import io.biplane.sqlserver.pgwire.message.MessageBody;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/** An ErrorResponse, before redaction. Source: PostgreSQL 15 manual §55.8. */
+record ServerError(String code, String message, String detail, String hint) {
+    static ServerError of(MessageBody body) {
+        Map<Character, String> fields = new TreeMap<>();
+        for (int name = body.u8(); name != 0; name = body.u8()) {
+            fields.put((char) name, body.text());
+        }
+        return new ServerError(
+                fields.getOrDefault('C', ""),
+                fields.getOrDefault('M', ""),
+                fields.getOrDefault('D', ""),
+                fields.getOrDefault('H', ""));
+    }
+
+    /**
+     * Whether the statement itself is at fault, and not its connection, a conflict, an operator or
+     * an earlier statement of its transaction.
+     */
+    boolean isRefusal() {
+        return !code.matches("08...|40...|57...|25P02|55P03");
+    }
+
+    /** Whether the server does not know the syntax, a name or a feature, whatever the data. */
+    boolean isOfText() {
+        return code.matches("0A...|42...");
+    }
+}
