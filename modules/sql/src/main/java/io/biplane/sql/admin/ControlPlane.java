@@ -83,11 +83,6 @@ public interface ControlPlane {
         return Promise.done();
     }
 
-    /** Whether the session's user has the privilege. By default it has. */
-    default Promise<Boolean> has(SystemPrivilege privilege) {
-        return Promise.ready(true);
-    }
-
     /**
      * The session's access to ranges; fails with 42501 if it may not run {@code statement}. By
      * default there are no ranges.

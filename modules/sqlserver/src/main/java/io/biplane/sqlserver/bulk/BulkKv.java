@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.bulk;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Sleeper;
 import io.biplane.base.async.Unit;
@@ -16,6 +17,7 @@ import io.biplane.kv.feed.Frontier;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sqlserver.transaction.KvPort;
 
@@ -78,7 +80,7 @@ public final class BulkKv {
     public Promise<Page> exportPage(Span span, Window window, int maxBytes) {
         KvRequest export =
                 new KvRequest.Export(span, window.after(), window.allRevisions(), maxBytes);
-        return send(() -> kv.send(List.of(export), window.upTo(), window.upTo()), 1)
+        return send(() -> kv.send(List.of(export), window.upTo(), window.upTo()))
                 .map(response -> {
                     KvResponse.Versions page = (KvResponse.Versions) response;
                     return new Page(
@@ -90,17 +92,11 @@ public final class BulkKv {
     }
 
     /** Passes all pages of a span to {@code consumer} in order, and waits for it after each. */
-    public Promise<?> export(Span span, Window window, Function<Page, Promise<?>> consumer) {
-        return exportFrom(span, window, consumer);
-    }
-
-    private Promise<Unit> exportFrom(
-            Span span, Window window, Function<Page, Promise<?>> consumer) {
-        return exportPage(span, window, PAGE_BYTES)
-                .flatMap(page -> consumer.apply(page).map(consumed -> page.resume()))
-                .flatMap(rest -> rest.isPresent()
-                        ? exportFrom(rest.get(), window, consumer)
-                        : Promise.done());
+    public Promise<Unit> export(Span span, Window window, Function<Page, Promise<?>> consumer) {
+        return Async.pages(
+                span,
+                rest -> exportPage(rest, window, PAGE_BYTES)
+                        .flatMap(page -> consumer.apply(page).map(_ -> page.resume())));
     }
 
     /** Opens a rangefeed that delivers the versions of each span above the span's own time. */
@@ -123,8 +119,8 @@ public final class BulkKv {
      *
      * @param versions keys strictly ascending; their timestamps are ignored
      */
-    public Promise<?> ingest(List<KeyVersion> versions) {
-        return ingestFrom(versions, 0, page -> write(new KvRequest.Ingest(page, false), 0));
+    public Promise<Unit> ingest(List<KeyVersion> versions) {
+        return ingest(versions, page -> write(new KvRequest.Ingest(page, false), 0));
     }
 
     /**
@@ -134,29 +130,33 @@ public final class BulkKv {
      * @param versions in the order of an export
      * @param epoch fails if a range is fenced at a higher one
      */
-    public Promise<?> ingestHistory(List<KeyVersion> versions, long epoch) {
-        return ingestFrom(versions, 0, page -> write(new KvRequest.Ingest(page, true), epoch));
+    public Promise<Unit> ingestHistory(List<KeyVersion> versions, long epoch) {
+        return ingest(versions, page -> write(new KvRequest.Ingest(page, true), epoch));
     }
 
-    private static Promise<Unit> ingestFrom(
+    private static Promise<Unit> ingest(
+            List<KeyVersion> all, Function<List<KeyVersion>, Promise<Optional<Key>>> writer) {
+        return all.isEmpty()
+                ? Promise.done()
+                : Async.pages(0, from -> ingestPage(all, from, writer));
+    }
+
+    private static Promise<Optional<Integer>> ingestPage(
             List<KeyVersion> all,
             int from,
             Function<List<KeyVersion>, Promise<Optional<Key>>> writer) {
-        if (from == all.size()) {
-            return Promise.done();
-        }
         int to = from;
         for (long bytes = 0; to < all.size() && bytes < PAGE_BYTES; to++) {
             bytes += all.get(to).bytes();
         }
         List<KeyVersion> page = all.subList(from, to);
-        return writer.apply(page).flatMap(resume -> {
+        return writer.apply(page).map(resume -> {
             int done = resume.isEmpty()
                     ? page.size()
                     : (int) page.stream()
                             .takeWhile(version -> version.key().compareTo(resume.get()) < 0)
                             .count();
-            return ingestFrom(all, from + done, writer);
+            return Optional.of(from + done).filter(next -> next < all.size());
         });
     }
 
@@ -166,14 +166,10 @@ public final class BulkKv {
      */
     public Promise<Unit> fence(TenantId tenant, long epoch) {
         Invariant.check(!tenant.isSystem(), "the system cluster is to be fenced");
-        return fenceFrom(TenantKeys.span(tenant), epoch);
-    }
-
-    private Promise<Unit> fenceFrom(Span span, long epoch) {
-        return write(new KvRequest.Fence(span, epoch), 0)
-                .flatMap(resume -> resume.isEmpty()
-                        ? Promise.done()
-                        : fenceFrom(new Span(resume.get(), span.end()), epoch));
+        return Async.pages(
+                TenantKeys.span(tenant),
+                span -> write(new KvRequest.Fence(span, epoch), 0)
+                        .map(resume -> resume.map(key -> new Span(key, span.end()))));
     }
 
     /** Whether an ingest or a revert failed because of a higher fence, which is permanent. */
@@ -198,13 +194,12 @@ public final class BulkKv {
      * Reverts a whole span to before its first version. Unlike {@link #clear}, a fence stops it.
      */
     public Promise<Unit> removeAll(Span span, long epoch) {
-        return revertPage(span, Timestamp.ZERO, Timestamp.ZERO, epoch)
-                .flatMap(rest -> rest.isPresent() ? removeAll(rest.get(), epoch) : Promise.done());
+        return Async.pages(span, rest -> revertPage(rest, Timestamp.ZERO, Timestamp.ZERO, epoch));
     }
 
     /** Removes a span with its history at once. For data that no reader has seen. */
-    public Promise<?> clear(Span span) {
-        return clearFrom(span, Timestamp.ZERO, false);
+    public Promise<Unit> clear(Span span) {
+        return clearFrom(span, Timestamp.ZERO, false).unit();
     }
 
     /**
@@ -227,42 +222,41 @@ public final class BulkKv {
     }
 
     /** Removes a virtual cluster's data at once, even if protected. Reads of its past then fail. */
-    public Promise<?> clearTenant(TenantId tenant) {
+    public Promise<Unit> clearTenant(TenantId tenant) {
         Invariant.check(!tenant.isSystem(), "the system cluster is to be cleared");
-        return clearFrom(TenantKeys.span(tenant), Timestamp.ZERO, true);
+        return clearFrom(TenantKeys.span(tenant), Timestamp.ZERO, true).unit();
     }
 
     private Promise<Boolean> clearFrom(
             Span span, Timestamp collectedUpTo, boolean raisesThreshold) {
-        return write(new KvRequest.Clear(span, collectedUpTo, raisesThreshold), 0)
-                .flatMap(resume -> resume.isEmpty() || resume.get().equals(span.start())
-                        ? Promise.ready(resume.isEmpty())
-                        : clearFrom(
-                                new Span(resume.get(), span.end()),
-                                collectedUpTo,
-                                raisesThreshold));
+        return Async.loop(
+                span,
+                rest -> write(new KvRequest.Clear(rest, collectedUpTo, raisesThreshold), 0)
+                        .map(resume -> resume.isEmpty() || resume.get().equals(rest.start())
+                                ? Async.end(resume.isEmpty())
+                                : Async.again(new Span(resume.get(), rest.end()))));
     }
 
     private Promise<Optional<Key>> write(KvRequest request, long epoch) {
-        return send(() -> kv.sendWithEpoch(request, epoch), 1)
+        return send(() -> kv.sendWithEpoch(request, epoch))
                 .map(response -> ((KvResponse.Progress) response).resume());
     }
 
-    private static Promise<KvResponse> send(Supplier<Promise<BatchReply>> request, int attempt) {
-        return request.get().flatMap(reply -> {
-            if (reply instanceof BatchReply.Ok ok) {
-                return Promise.ready(ok.responses().get(0));
-            }
-            if (reply instanceof BatchReply.ConditionFailed failed) {
-                return Promise.failed(SqlError.of(
-                        SqlState.UNIQUE_VIOLATION,
-                        "ingested key collides with an existing one: "
-                                + KeyPrinter.print(failed.key())));
-            }
-            SqlError error = KvPort.errorOf(reply);
-            return isTransient(error) && attempt < ATTEMPTS_MAX
-                    ? send(request, attempt + 1)
-                    : Promise.failed(error);
-        });
+    private static Promise<KvResponse> send(Supplier<Promise<BatchReply>> request) {
+        return Async.retry(
+                ATTEMPTS_MAX,
+                SqlError.class,
+                BulkKv::isTransient,
+                _ -> request.get().map(BulkKv::response));
+    }
+
+    private static KvResponse response(BatchReply reply) {
+        if (reply instanceof BatchReply.ConditionFailed failed) {
+            throw new SqlException(
+                    SqlState.UNIQUE_VIOLATION,
+                    "ingested key collides with an existing one: "
+                            + KeyPrinter.print(failed.key()));
+        }
+        return KvPort.responses(reply).get(0);
     }
 }

@@ -87,10 +87,9 @@ public final class RangeFeed {
 
         private <T> void follow(Promise<T> promise, Consumer<? super T> then) {
             promise.onComplete(outcome -> {
-                if (outcome instanceof Promise.Success<T> success) {
-                    then.accept(success.value());
-                } else if (outcome instanceof Promise.Failure<T> failed) {
-                    fail(SqlError.from(failed.error()));
+                switch (outcome) {
+                    case Promise.Success<T>(T value) -> then.accept(value);
+                    case Promise.Failure<T>(var error) -> fail(SqlError.from(error));
                 }
             });
         }

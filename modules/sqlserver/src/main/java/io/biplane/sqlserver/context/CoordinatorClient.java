@@ -94,12 +94,9 @@ public final class CoordinatorClient implements CoordinatorPort {
 
     @Override
     public Promise<Bytes> call(Call call) {
-        return send(call).map(answer -> {
-            Promise.Outcome<Bytes> reply = answer.reply().orElseThrow();
-            if (reply instanceof Promise.Failure<Bytes> failure) {
-                throw SqlError.from(failure.error()).toException();
-            }
-            return ((Promise.Success<Bytes>) reply).value();
+        return send(call).map(answer -> switch (answer.reply().orElseThrow()) {
+            case Promise.Success<Bytes>(Bytes reply) -> reply;
+            case Promise.Failure<Bytes>(var error) -> throw SqlError.from(error).toException();
         });
     }
 

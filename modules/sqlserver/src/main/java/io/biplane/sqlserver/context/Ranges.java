@@ -1,6 +1,8 @@
 package io.biplane.sqlserver.context;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
@@ -50,24 +52,21 @@ public final class Ranges implements RangePort {
 
     /** Sends one request. A reply other than {@link BatchReply.Ok} fails with its SQL error. */
     public Promise<KvResponse> send(KvRequest request) {
-        return kv.apply(List.of(request)).map(reply -> {
-            if (reply instanceof BatchReply.Ok ok) {
-                return ok.responses().get(0);
-            }
-            throw KvPort.errorOf(reply).toException();
-        });
+        return kv.apply(List.of(request)).map(reply -> KvPort.responses(reply).get(0));
     }
 
     /** The descriptors of the ranges that overlap {@code span}, in key order and without gaps. */
     public Promise<List<RangeDescriptor>> descriptors(Span span) {
-        return descriptorsFrom(span.start(), span.end(), new ArrayList<>());
+        List<RangeDescriptor> found = new ArrayList<>();
+        return Async.pages(
+                        span.start(),
+                        start -> addDescriptors(start, span.end(), found)
+                                .map(next -> Optional.of(next).filter(span::contains)))
+                .map(_ -> found);
     }
 
-    private Promise<List<RangeDescriptor>> descriptorsFrom(
-            Key start, Key end, List<RangeDescriptor> found) {
-        if (start.compareTo(end) >= 0) {
-            return Promise.ready(found);
-        }
+    /** Adds at least one descriptor, and returns the end of the last. */
+    private Promise<Key> addDescriptors(Key start, Key end, List<RangeDescriptor> found) {
         return send(new KvRequest.Scan(MetaKeys.lookup(tenant, start), PAGE_RECORDS, false))
                 .flatMap(response -> {
                     Key next = start;
@@ -84,12 +83,12 @@ public final class Ranges implements RangePort {
                         next = range.span().end();
                     }
                     if (!next.equals(start)) {
-                        return descriptorsFrom(next, end, found);
+                        return Promise.ready(next);
                     }
                     // The addressing records lag a split; the leaseholder has the descriptor.
-                    return info(start).flatMap(info -> {
+                    return info(start).map(info -> {
                         found.add(info.descriptor());
-                        return descriptorsFrom(info.descriptor().span().end(), end, found);
+                        return info.descriptor().span().end();
                     });
                 });
     }
@@ -128,18 +127,18 @@ public final class Ranges implements RangePort {
     }
 
     @Override
-    public Promise<?> split(Key key, Timestamp enforcedUntil) {
-        return send(new KvRequest.Split(key, enforcedUntil));
+    public Promise<Unit> split(Key key, Timestamp enforcedUntil) {
+        return send(new KvRequest.Split(key, enforcedUntil)).unit();
     }
 
     @Override
-    public Promise<?> unsplit(Key key) {
-        return send(new KvRequest.Unsplit(key));
+    public Promise<Unit> unsplit(Key key) {
+        return send(new KvRequest.Unsplit(key)).unit();
     }
 
     @Override
-    public Promise<?> scatter(Key key) {
-        return send(new KvRequest.Scatter(key));
+    public Promise<Unit> scatter(Key key) {
+        return send(new KvRequest.Scatter(key)).unit();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -61,12 +62,11 @@ final class Fingerprints implements FingerprintPort {
 
     /** A fingerprint is a sum of hashes, so those of disjoint spans add up. */
     private Promise<Long> sum(List<Span> spans, BulkKv.Window window) {
-        Promise<Long> sum = Promise.ready(0L);
-        for (Span span : spans) {
-            sum = sum.flatMap(before -> context.bulk()
-                    .fingerprint(span, window, Fingerprint.Mode.VERSIONS)
-                    .map(part -> before + part));
-        }
-        return sum;
+        return Async.fold(
+                spans,
+                0L,
+                (before, span) -> context.bulk()
+                        .fingerprint(span, window, Fingerprint.Mode.VERSIONS)
+                        .map(part -> before + part));
     }
 }

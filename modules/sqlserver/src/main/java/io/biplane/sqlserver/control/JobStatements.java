@@ -1,6 +1,8 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.error.SqlError;
@@ -86,19 +88,20 @@ final class JobStatements implements JobPort {
     }
 
     @Override
-    public Promise<?> awaitFinished(long id) {
-        return jobs.await(id, JobStatus::isFinished);
+    public Promise<Unit> awaitFinished(long id) {
+        return jobs.await(id, JobStatus::isFinished).unit();
     }
 
     @Override
-    public Promise<?> control(JobStatement.Command command, List<Long> ids) {
+    public Promise<Unit> control(JobStatement.Command command, List<Long> ids) {
         return mayControl()
                 .flatMap(may -> Transactions.run(
                         context.kv(), transaction -> control(transaction, command, ids, may)))
                 .then(changed -> {
                     changed.forEach(jobs::emitStatus);
                     jobs.notifyServers();
-                });
+                })
+                .unit();
     }
 
     /** Whose jobs the user may control. CONTROLJOB does not extend to the jobs of admins. */
@@ -120,26 +123,25 @@ final class JobStatements implements JobPort {
             JobStatement.Command command,
             List<Long> ids,
             Predicate<String> mayControl) {
-        Promise<List<JobRecord>> all = Promise.ready(new ArrayList<>());
-        for (long id : ids) {
-            all = all.flatMap(changed -> jobs.table().get(transaction, id).map(job -> {
-                if (!mayControl.test(job.user())) {
-                    throw SqlError.of(
-                                    SqlState.INSUFFICIENT_PRIVILEGE,
-                                    "user " + context.user() + " does not have privileges for job "
-                                            + id)
-                            .hint(
-                                    "The job of another user needs the CONTROLJOB system privilege, and that of an admin needs the admin role.")
-                            .toException();
-                }
-                JobStatus next = next(command, job);
-                if (next != job.status()) {
-                    changed.add(jobs.update(transaction, job, job.in(next)));
-                }
-                return changed;
-            }));
-        }
-        return all;
+        List<JobRecord> changed = new ArrayList<>();
+        return Async.each(
+                        ids,
+                        id -> jobs.table().get(transaction, id).then(job -> {
+                            if (!mayControl.test(job.user())) {
+                                throw SqlError.of(
+                                                SqlState.INSUFFICIENT_PRIVILEGE,
+                                                "user " + context.user()
+                                                        + " does not have privileges for job " + id)
+                                        .hint(
+                                                "The job of another user needs the CONTROLJOB system privilege, and that of an admin needs the admin role.")
+                                        .toException();
+                            }
+                            JobStatus next = next(command, job);
+                            if (next != job.status()) {
+                                changed.add(jobs.update(transaction, job, job.in(next)));
+                            }
+                        }))
+                .map(_ -> changed);
     }
 
     private static JobStatus next(JobStatement.Command command, JobRecord job) {

@@ -170,11 +170,6 @@ public final class NodeControlPlane
     }
 
     @Override
-    public Promise<Boolean> has(SystemPrivilege privilege) {
-        return SystemPrivileges.has(context, privilege);
-    }
-
-    @Override
     public Promise<SortedMap<String, Principal>> users() {
         return UserDirectory.refresh(context.server(), context.kv())
                 .map(NodeControlPlane::principals);

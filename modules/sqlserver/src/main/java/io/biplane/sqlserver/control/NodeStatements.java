@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.address.NodeDescriptor;
@@ -110,18 +111,15 @@ final class NodeStatements {
     }
 
     private Promise<List<Object[]>> drain(List<NodeInfo> nodes) {
-        Promise<List<Object[]>> all = Promise.ready(new ArrayList<>());
-        for (NodeInfo node : nodes) {
-            all = all.flatMap(rows -> context.coordinator()
-                    .status(new StatusRequest.Drain(node.id()))
-                    .map(reply -> {
-                        long remaining = ((StatusReply.Draining) reply).remaining();
-                        rows.add(
-                                new Object[] {(long) node.id().value(), remaining, remaining == 0});
-                        return rows;
-                    }));
-        }
-        return all;
+        return Async.collect(
+                nodes,
+                node -> context.coordinator()
+                        .status(new StatusRequest.Drain(node.id()))
+                        .map(reply -> {
+                            long remaining = ((StatusReply.Draining) reply).remaining();
+                            return new Object[] {(long) node.id().value(), remaining, remaining == 0
+                            };
+                        }));
     }
 
     private static List<Object[]> blocked(
@@ -173,12 +171,11 @@ final class NodeStatements {
     }
 
     private Promise<List<Object[]>> mark(List<NodeInfo> nodes, NodeInfo.Standing standing) {
-        Promise<?> all = Promise.done();
-        for (NodeInfo node : nodes) {
-            all = all.flatMap(previous -> context.coordinator()
-                    .status(new StatusRequest.SetStanding(node.id(), standing)));
-        }
-        return all.map(done -> List.of());
+        return Async.each(
+                        nodes,
+                        node -> context.coordinator()
+                                .status(new StatusRequest.SetStanding(node.id(), standing)))
+                .map(_ -> List.of());
     }
 
     private static long replicas(NodeId node, List<RangeDescriptor> ranges) {

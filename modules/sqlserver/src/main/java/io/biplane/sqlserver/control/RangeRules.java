@@ -2,7 +2,9 @@ package io.biplane.sqlserver.control;
 
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sqlserver.context.ServerView;
@@ -29,10 +31,15 @@ final class RangeRules {
      * Throws 42501 if the operator has turned the feature off. The kv-server checks capabilities.
      */
     static void check(RangeStatement statement, ServerView server) {
-        if (statement instanceof RangeStatement.Split) {
-            require(MAY_SPLIT, server);
-        } else if (statement instanceof RangeStatement.Scatter) {
-            require(MAY_SCATTER, server);
+        switch (statement) {
+            case RangeStatement.Split _ -> require(MAY_SPLIT, server);
+            case RangeStatement.Scatter _ -> require(MAY_SCATTER, server);
+            case RangeStatement.Unsplit _,
+                    RangeStatement.UnsplitAll _,
+                    RangeStatement.Relocate _,
+                    RangeStatement.Show _,
+                    FingerprintStatement _,
+                    ZoneStatement _ -> {}
         }
     }
 

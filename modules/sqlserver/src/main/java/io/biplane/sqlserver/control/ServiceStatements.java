@@ -39,16 +39,16 @@ final class ServiceStatements {
             ControlStatement.AlterService statement) {
         TenantRecord tenant = Transactions.find(tenants, statement.target());
         ServiceRules.Decision decision = ServiceRules.decide(tenant, statement.action());
-        if (decision instanceof ServiceRules.Refuse refuse) {
-            throw new SqlException(refuse.error());
-        }
-        if (decision instanceof ServiceRules.Enter enter) {
-            write(transaction, tenant, enter.mode());
-        } else if (decision == ServiceRules.StopAndWait.INSTANCE
-                && tenant.serviceMode() != ServiceMode.STOPPING) {
-            TenantRecord next = tenant.withEpoch(tenant.epoch() + 1);
-            write(transaction, next, ServiceMode.STOPPING);
-            return new Step(next, decision);
+        switch (decision) {
+            case ServiceRules.Refuse(var error) -> throw new SqlException(error);
+            case ServiceRules.Enter(ServiceMode mode) -> write(transaction, tenant, mode);
+            case ServiceRules.StopAndWait _
+            when tenant.serviceMode() != ServiceMode.STOPPING -> {
+                TenantRecord next = tenant.withEpoch(tenant.epoch() + 1);
+                write(transaction, next, ServiceMode.STOPPING);
+                return new Step(next, decision);
+            }
+            case ServiceRules.StopAndWait _, ServiceRules.Nothing _ -> {}
         }
         return new Step(tenant, decision);
     }
@@ -76,13 +76,13 @@ final class ServiceStatements {
                 .flatMap(done -> Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
-                                .map(tenants -> enterNone(transaction, tenants, tenant))))
+                                .then(tenants -> enterNone(transaction, tenants, tenant))))
                 .flatMap(done ->
                         Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
     }
 
     /** Another session's STOP may have come first; a later STOP needs a fence of its own. */
-    private static Boolean enterNone(
+    private static void enterNone(
             KvTransaction transaction, List<TenantRecord> tenants, TenantRecord tenant) {
         for (TenantRecord now : tenants) {
             boolean isStopping = now.id().equals(tenant.id())
@@ -90,9 +90,7 @@ final class ServiceStatements {
                     && now.epoch() == tenant.epoch();
             if (isStopping) {
                 write(transaction, now, ServiceMode.NONE);
-                return true;
             }
         }
-        return false;
     }
 }

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.control;
 
 import static io.biplane.sql.types.Null.NULL;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.sql.ast.StatusStatement;
@@ -19,6 +20,7 @@ import io.biplane.sqlserver.system.UserDirectory;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -81,7 +83,7 @@ final class SessionStatements {
             BiFunction<Long, ListedSession, Stream<Object[]>> ofSession,
             BiFunction<Long, String, Object[]> ofError) {
         return SystemPrivileges.has(context, SystemPrivilege.VIEWACTIVITY).flatMap(seesAll -> {
-            Promise<List<Object[]>> all = Promise.ready(List.of());
+            List<Promise<Stream<Object[]>>> asked = new ArrayList<>();
             for (NodeId node : nodes) {
                 long id = node.value();
                 Promise<Stream<Object[]>> ofNode = ask(new StatusRequest.ListSessions(node))
@@ -92,10 +94,10 @@ final class SessionStatements {
                                 SqlError.class,
                                 error -> Promise.ready(Stream.<Object[]>of(
                                         ofError.apply(id, "-- " + error.message()))));
-                all = all.flatMap(before ->
-                        ofNode.map(rows -> Stream.concat(before.stream(), rows).toList()));
+                asked.add(ofNode);
             }
-            return all;
+            return Async.collect(asked, ofNode -> ofNode)
+                    .map(all -> all.stream().flatMap(rows -> rows).toList());
         });
     }
 

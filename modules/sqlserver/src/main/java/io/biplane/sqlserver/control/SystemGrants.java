@@ -1,7 +1,6 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.SystemGrantStatement;
 import io.biplane.sql.exec.KvTransaction;
@@ -53,14 +52,13 @@ final class SystemGrants {
     }
 
     private ControlReply run(SystemGrantStatement statement, KvTransaction transaction) {
-        if (statement instanceof SystemGrantStatement.Change change) {
-            change(change.change(), transaction);
-            return ControlReply.Done.DONE;
-        }
-        if (statement instanceof SystemGrantStatement.Show show) {
-            return show(show.grantees());
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case SystemGrantStatement.Change(GrantChange change) -> {
+                change(change, transaction);
+                yield ControlReply.Done.DONE;
+            }
+            case SystemGrantStatement.Show(List<String> grantees) -> show(grantees);
+        };
     }
 
     private void change(GrantChange change, KvTransaction transaction) {

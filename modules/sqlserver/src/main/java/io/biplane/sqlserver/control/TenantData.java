@@ -123,8 +123,7 @@ public final class TenantData {
         Span span = TenantKeys.span(id);
         return context.ranges()
                 .split(span.end(), Timestamp.ZERO)
-                .flatMap(done ->
-                        context.ranges().split(span.start(), Timestamp.ZERO).unit());
+                .flatMap(done -> context.ranges().split(span.start(), Timestamp.ZERO));
     }
 
     /**
@@ -133,12 +132,11 @@ public final class TenantData {
      */
     public static Promise<Unit> initialize(
             ControlContext context, KvTransaction transaction, TenantId id) {
-        return Transactions.run(context.kv(), reads -> findAdded(reads, id)).map(row -> {
-            transaction.put(
-                    SystemTables.setting(id, SettingNames.VERSION),
-                    RowCodec.encode(context.server().storageVersion().toString()));
-            return Unit.UNIT;
-        });
+        return Transactions.run(context.kv(), reads -> findAdded(reads, id))
+                .then(_ -> transaction.put(
+                        SystemTables.setting(id, SettingNames.VERSION),
+                        RowCodec.encode(context.server().storageVersion().toString())))
+                .unit();
     }
 
     /** Buffers the change to state {@code ready}; fails if it was dropped meanwhile. */
@@ -162,7 +160,7 @@ public final class TenantData {
                                         .ifPresent(row -> put(
                                                 transaction,
                                                 row.withDataState(DataState.DROPPING)))))
-                .flatMap(dropped -> context.bulk().clearTenant(id).unit());
+                .flatMap(dropped -> context.bulk().clearTenant(id));
     }
 
     /** The reader of a standby virtual cluster, unless it is dropped. */

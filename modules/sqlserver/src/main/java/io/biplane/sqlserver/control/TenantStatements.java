@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
@@ -69,21 +70,16 @@ final class TenantStatements {
         List<TenantRecord> chosen = target == TenantSpec.All.ALL
                 ? tenants
                 : List.of(Transactions.find(tenants, target));
-        Promise<List<Object[]>> all = Promise.ready(new ArrayList<>());
-        for (TenantRecord tenant : chosen) {
-            if (tenant.dataState() != DataState.DROPPING) {
-                all = all.flatMap(rows -> dataState(tenant, recovery).map(state -> {
-                    rows.add(new Object[] {
-                        tenant.id().value(),
-                        tenant.name(),
-                        state,
-                        tenant.serviceMode().toString()
-                    });
-                    return rows;
+        return Async.collect(
+                chosen.stream()
+                        .filter(tenant -> tenant.dataState() != DataState.DROPPING)
+                        .toList(),
+                tenant -> dataState(tenant, recovery).map(state -> new Object[] {
+                    tenant.id().value(),
+                    tenant.name(),
+                    state,
+                    tenant.serviceMode().toString()
                 }));
-            }
-        }
-        return all;
     }
 
     private static Promise<String> dataState(TenantRecord tenant, RecoveryPort recovery) {
@@ -303,12 +299,12 @@ final class TenantStatements {
         return Transactions.run(
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
-                                .map(tenants -> rename(transaction, tenants, statement)))
+                                .then(tenants -> rename(transaction, tenants, statement)))
                 .flatMap(renamed ->
                         Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
     }
 
-    private static Boolean rename(
+    private static void rename(
             KvTransaction transaction,
             List<TenantRecord> tenants,
             ControlStatement.RenameVirtualCluster statement) {
@@ -327,7 +323,6 @@ final class TenantStatements {
         transaction.put(
                 SystemTables.tenant(tenant.id()),
                 tenant.withName(statement.newName().text()).encode());
-        return true;
     }
 
     private static SqlException prerequisite(String message) {

@@ -1,8 +1,8 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.Query.Name;
@@ -55,39 +55,44 @@ final class UserStatements {
     }
 
     static Promise<ControlReply> run(ControlContext context, UserStatement statement) {
-        if (statement instanceof UserStatement.ShowUsers) {
-            return UserDirectory.read(context.kv(), context.server().tenant())
-                    .map(UserStatements::shown);
-        } else if (statement instanceof UserStatement.CreateUser create) {
-            return change(context, (rows, stored) -> create(context, rows, stored.users(), create));
-        } else if (statement instanceof UserStatement.AlterUser alter) {
-            return change(context, (rows, stored) -> alter(context, rows, stored, alter));
-        } else if (statement instanceof UserStatement.DropUser drop) {
+        return switch (statement) {
+            case UserStatement.ShowUsers _ ->
+                UserDirectory.read(context.kv(), context.server().tenant())
+                        .map(UserStatements::shown);
+            case UserStatement.CreateUser create ->
+                change(context, (rows, stored) -> create(context, rows, stored.users(), create));
+            case UserStatement.AlterUser alter ->
+                change(context, (rows, stored) -> alter(context, rows, stored, alter));
             // Servers learn from their next read that the user's sessions have to end.
-            return change(
-                            context,
-                            rows -> UserDependencies.check(
-                                            rows, context.server().tenant(), drop.names())
-                                    .flatMap(_ -> DroppedOwners.detach(
-                                            rows,
-                                            context.server().tenant(),
-                                            drop.names().stream()
-                                                    .map(Name::text)
-                                                    .filter(name -> !RESERVED.contains(name))
-                                                    .toList())),
-                            (rows, stored) -> drop(context, rows, stored, drop))
-                    .flatMap(done ->
-                            LeaseHolders.awaitAfter("the change", context).map(read -> done));
-        } else if (statement instanceof UserStatement.ChangeMembers members) {
-            return change(context, (rows, stored) -> changeMembers(context, rows, stored, members))
-                    // Sessions cache their user's roles until their server's next read.
-                    .flatMap(done -> members.isGrant()
-                            ? Promise.ready(done)
-                            : LeaseHolders.awaitAfter("the change", context).map(read -> done));
-        } else if (statement instanceof SystemGrantStatement grants) {
-            return SystemGrants.run(context, grants);
-        }
-        throw InvariantViolation.noCase(statement);
+            case UserStatement.DropUser drop ->
+                change(
+                                context,
+                                rows -> release(context, rows, drop.names()),
+                                (rows, stored) -> drop(context, rows, stored, drop))
+                        .andThen(() -> awaitServers(context));
+            // Sessions cache their user's roles until their server's next read.
+            case UserStatement.ChangeMembers members ->
+                change(context, (rows, stored) -> changeMembers(context, rows, stored, members))
+                        .flatMap(done ->
+                                members.isGrant() ? Promise.ready(done) : awaitServers(context));
+            case SystemGrantStatement grants -> SystemGrants.run(context, grants);
+        };
+    }
+
+    /** Checks that no descriptor names the users, and detaches their jobs and schedules. */
+    private static Promise<Unit> release(
+            ControlContext context, KvTransaction rows, List<Name> users) {
+        TenantId tenant = context.server().tenant();
+        List<String> names = users.stream()
+                .map(Name::text)
+                .filter(name -> !RESERVED.contains(name))
+                .toList();
+        return UserDependencies.check(rows, tenant, users)
+                .andThen(() -> DroppedOwners.detach(rows, tenant, names));
+    }
+
+    private static Promise<ControlReply> awaitServers(ControlContext context) {
+        return LeaseHolders.awaitAfter("the change", context).map(_ -> ControlReply.Done.DONE);
     }
 
     private static Promise<ControlReply> change(ControlContext context, Change change) {
@@ -102,10 +107,7 @@ final class UserStatements {
                         context.kv(),
                         transaction -> check.apply(transaction)
                                 .flatMap(checked -> UserDirectory.stored(transaction, tenant))
-                                .map(stored -> {
-                                    change.apply(transaction, stored);
-                                    return true;
-                                }))
+                                .then(stored -> change.apply(transaction, stored)))
                 .flatMap(done -> UserDirectory.refresh(context.server(), context.kv())
                         .recover(
                                 SqlError.class,

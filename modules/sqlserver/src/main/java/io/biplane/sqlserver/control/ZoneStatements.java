@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.settings.zone.ZoneField;
@@ -49,7 +50,7 @@ final class ZoneStatements implements ZonePort {
     }
 
     @Override
-    public Promise<?> configure(ZoneId zone, List<Assignment> assignments) {
+    public Promise<Unit> configure(ZoneId zone, List<Assignment> assignments) {
         return change(
                 zone,
                 tree -> Optional.of(
@@ -93,7 +94,7 @@ final class ZoneStatements implements ZonePort {
     }
 
     @Override
-    public Promise<?> discard(ZoneId zone) {
+    public Promise<Unit> discard(ZoneId zone) {
         if (zone.equals(ZoneId.DEFAULT)) {
             throw SqlError.of(SqlState.CHECK_VIOLATION, "cannot remove default zone")
                     .hint("Reset it with CONFIGURE ZONE USING DEFAULT.")
@@ -106,21 +107,22 @@ final class ZoneStatements implements ZonePort {
      * Also deletes the rows of dropped objects, and writes that of the default zone. That row
      * stays, so the servers keep reconciling after the last other zone is gone.
      */
-    private Promise<?> change(ZoneId zone, Function<ZoneTree, Optional<ZoneConfig>> next) {
+    private Promise<Unit> change(ZoneId zone, Function<ZoneTree, Optional<ZoneConfig>> next) {
         return Transactions.run(
-                context.kv(),
-                transaction -> store.stored(transaction)
-                        .flatMap(stored -> store.catalog(transaction).then(catalog -> {
-                            ZoneTree before = new ZoneTree(catalog, stored);
-                            if (!before.exists(zone)) {
-                                throw new SqlException(
-                                        SqlState.UNDEFINED_OBJECT,
-                                        "the object of the zone has just been dropped");
-                            }
-                            ZoneTree after = before.with(zone, next.apply(before));
-                            ZoneRules.checkChange(before, after, zone, context.server());
-                            table.write(transaction, stored, after.rows());
-                        })));
+                        context.kv(),
+                        transaction -> store.stored(transaction)
+                                .flatMap(stored -> store.catalog(transaction).then(catalog -> {
+                                    ZoneTree before = new ZoneTree(catalog, stored);
+                                    if (!before.exists(zone)) {
+                                        throw new SqlException(
+                                                SqlState.UNDEFINED_OBJECT,
+                                                "the object of the zone has just been dropped");
+                                    }
+                                    ZoneTree after = before.with(zone, next.apply(before));
+                                    ZoneRules.checkChange(before, after, zone, context.server());
+                                    table.write(transaction, stored, after.rows());
+                                })))
+                .unit();
     }
 
     @Override

@@ -3,11 +3,9 @@ package io.biplane.sqlserver.files;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.types.Bytes;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The outcome of a {@link FileRequest}. Its encoding is part of the wire and recording formats. */
 public sealed interface FileReply {
@@ -44,24 +42,21 @@ public sealed interface FileReply {
 
     /** The size of the data that it carries. */
     default long sizeBytes() {
-        if (this instanceof Paths listed) {
-            return listed.paths().stream().mapToLong(String::length).sum();
-        }
-        return this instanceof Content content ? content.bytes().array().length : 0;
+        return switch (this) {
+            case Paths(List<String> paths) ->
+                paths.stream().mapToLong(String::length).sum();
+            case Content(Bytes bytes) -> bytes.array().length;
+            case Status _, Failed _ -> 0;
+        };
     }
 
     static void write(FileReply reply, ByteWriter out) {
-        if (reply instanceof Status status) {
-            out.u8(1).constant(status);
-        } else if (reply instanceof Content content) {
-            out.u8(2).varBytes(content.bytes().array());
-        } else if (reply instanceof Paths listed) {
-            out.u8(3).varint(listed.paths().size());
-            listed.paths().forEach(out::text);
-        } else if (reply instanceof Failed failed) {
-            out.u8(4).text(failed.reason()).bool(failed.isTransient());
-        } else {
-            throw InvariantViolation.noCase(reply);
+        switch (reply) {
+            case Status status -> out.u8(1).constant(status);
+            case Content(Bytes bytes) -> out.u8(2).varBytes(bytes.array());
+            case Paths(List<String> paths) -> out.u8(3).list(paths, out::text);
+            case Failed(String reason, boolean isTransient) ->
+                out.u8(4).text(reason).bool(isTransient);
         }
     }
 
@@ -70,7 +65,7 @@ public sealed interface FileReply {
         return switch (kind) {
             case 1 -> in.constant(Status.values());
             case 2 -> new Content(Bytes.wrap(in.varBytes()));
-            case 3 -> new Paths(Stream.generate(in::text).limit(in.count(1)).toList());
+            case 3 -> new Paths(in.list(in::text));
             case 4 -> new Failed(in.text(), in.bool());
             default ->
                 throw new CorruptDataException(

@@ -173,8 +173,10 @@ public final class FlowGateway implements FlowPort {
 
         void onTold(FlowProtocol.ToGateway message) {
             arrived.add(message);
-            boolean isEnd = message instanceof FlowProtocol.Failed
-                    || message instanceof FlowProtocol.Rows rows && rows.batch().isLast();
+            boolean isEnd = switch (message) {
+                case FlowProtocol.Rows rows -> rows.batch().isLast();
+                case FlowProtocol.Failed _ -> true;
+            };
             if (isEnd) {
                 if (setup.services().isTracing()) {
                     setup.services().reached(SqlStage.FLOW_ENDED, id(), node);
@@ -193,7 +195,8 @@ public final class FlowGateway implements FlowPort {
          * this node's own tells it of the next one; what is read does not matter.
          */
         private void findLeaseholders() {
-            spans.forEach(span -> kv.send(List.of(new KvRequest.Scan(span, 1, false))));
+            spans.forEach(
+                    span -> kv.send(List.of(new KvRequest.Scan(span, 1, false))).detach());
         }
 
         /** Gives what has come to who waits for it. */
@@ -203,14 +206,14 @@ public final class FlowGateway implements FlowPort {
             }
             Promise<FlowBatch> promise = waiting.get();
             waiting = Optional.empty();
-            FlowProtocol.ToGateway message = arrived.poll();
-            if (message instanceof FlowProtocol.Rows rows) {
-                if (!rows.batch().isLast()) {
-                    rows.worker().tell(FlowProtocol.Credit.INSTANCE);
+            switch (arrived.remove()) {
+                case FlowProtocol.Rows(var _, FlowBatch batch, var worker) -> {
+                    if (!batch.isLast()) {
+                        worker.tell(FlowProtocol.Credit.INSTANCE);
+                    }
+                    promise.complete(batch);
                 }
-                promise.complete(rows.batch());
-            } else if (message instanceof FlowProtocol.Failed failed) {
-                promise.fail(failed.error());
+                case FlowProtocol.Failed(var _, SqlError error) -> promise.fail(error);
             }
         }
 

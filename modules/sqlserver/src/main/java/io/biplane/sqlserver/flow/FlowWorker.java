@@ -174,14 +174,17 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
         long costNanos = setup.costs().nanosOf(work);
         setup.services().charge(costNanos - chargedNanos);
         chargedNanos = costNanos;
-        if (outcome instanceof Promise.Success<FlowBatch> made) {
-            credit--;
-            state = made.value().isLast() ? State.ENDED : State.IDLE;
-            tell(new FlowProtocol.Rows(setup.request().flow(), made.value(), self));
-            goOn();
-        } else {
-            state = State.ENDED;
-            fail(SqlError.from(((Promise.Failure<FlowBatch>) outcome).error()));
+        switch (outcome) {
+            case Promise.Success<FlowBatch>(FlowBatch batch) -> {
+                credit--;
+                state = batch.isLast() ? State.ENDED : State.IDLE;
+                tell(new FlowProtocol.Rows(setup.request().flow(), batch, self));
+                goOn();
+            }
+            case Promise.Failure<FlowBatch>(var error) -> {
+                state = State.ENDED;
+                fail(SqlError.from(error));
+            }
         }
     }
 

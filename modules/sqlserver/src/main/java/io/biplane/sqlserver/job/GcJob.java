@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
@@ -83,14 +84,13 @@ public final class GcJob implements JobType {
         if (dropped.isTenant()) {
             return job.control().bulk().clearTenantIfCollected(dropped.tenant(), droppedAt);
         }
-        Promise<Boolean> all = Promise.ready(true);
-        for (Span span : dropped.spans()) {
-            all = all.flatMap(areCleared -> job.control()
-                    .bulk()
-                    .clearIfCollected(span, droppedAt)
-                    .map(isCleared -> areCleared && isCleared));
-        }
-        return all;
+        return Async.fold(
+                dropped.spans(),
+                true,
+                (areCleared, span) -> job.control()
+                        .bulk()
+                        .clearIfCollected(span, droppedAt)
+                        .map(isCleared -> areCleared && isCleared));
     }
 
     /** The jobs and schedules of a dropped virtual cluster never run again to release theirs. */

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.DroppedData;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -27,7 +28,7 @@ public final class GcJobs implements DroppedData {
     }
 
     @Override
-    public Promise<?> table(KvTransaction transaction, QualifiedName name, long id) {
+    public Promise<Unit> table(KvTransaction transaction, QualifiedName name, long id) {
         return tables(
                 transaction,
                 List.of(id),
@@ -37,13 +38,13 @@ public final class GcJobs implements DroppedData {
     }
 
     @Override
-    public Promise<?> database(KvTransaction transaction, String name, List<Long> tables) {
+    public Promise<Unit> database(KvTransaction transaction, String name, List<Long> tables) {
         return tables.isEmpty()
                 ? Promise.done()
                 : tables(transaction, tables, "DROP DATABASE " + Unparser.name(name));
     }
 
-    private Promise<?> tables(KvTransaction transaction, List<Long> ids, String statement) {
+    private Promise<Unit> tables(KvTransaction transaction, List<Long> ids, String statement) {
         create(transaction, ids, 0, statement);
         return new ZoneStore(context).keepForDropped(transaction, ids);
     }
@@ -58,7 +59,7 @@ public final class GcJobs implements DroppedData {
     }
 
     @Override
-    public Promise<?> replaced(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
+    public Promise<Unit> replaced(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
         return newIds.isEmpty()
                 ? Promise.done()
                 : new ZoneStore(context).move(transaction, tableId, newIds);

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Backoff;
 import io.biplane.base.id.NodeId;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.record.JobRecord;
@@ -10,10 +11,8 @@ import java.time.Duration;
 /** The coordinator's transitions of a job, as pure functions. */
 final class JobRules {
     /** Our choice: CockroachDB starts at 30 s, which is longer than most simulated faults. */
-    private static final Duration RETRY_DELAY_MIN = Duration.ofSeconds(1);
-
-    /** So the delay grows to 32 s. */
-    private static final int DOUBLINGS_MAX = 5;
+    private static final Backoff RETRIES =
+            Backoff.of(Duration.ofSeconds(1), Duration.ofSeconds(32));
 
     private JobRules() {}
 
@@ -29,9 +28,9 @@ final class JobRules {
         if (!isRetried) {
             return job.reverting(error);
         }
-        long delayNanos = RETRY_DELAY_MIN.toNanos() << Math.min(job.failures(), DOUBLINGS_MAX);
+
         return job.suspended(
-                nowNanos + delayNanos,
+                nowNanos + RETRIES.nanosAfter(job.failures() + 1),
                 job.progress().withRunningStatus("retrying after: " + error.message()),
                 job.failures() + 1);
     }

@@ -122,17 +122,18 @@ public final class JobRunner extends AbstractBehavior<JobRunner.Command> {
 
     private Promise<Unit> commit(JobEnd end) {
         isCommitting = true;
-        if (end instanceof JobEnd.Suspended suspended) {
-            return job.write(
-                    transaction -> Promise.done(),
-                    (row, done) -> row.suspended(suspended.untilNanos(), suspended.progress(), 0));
-        }
-        JobEnd.Succeeded succeeded = (JobEnd.Succeeded) end;
-        return job.write(
-                        transaction -> succeeded.writes().apply(transaction).unit(),
-                        (row, done) -> row.with(new JobProgress(1, "", succeeded.result()))
-                                .in(JobStatus.SUCCEEDED))
-                .then(done -> new Jobs(job.control()).emitStatus(job.record()));
+        return switch (end) {
+            case JobEnd.Suspended(long untilNanos, JobProgress progress) ->
+                job.write(
+                        transaction -> Promise.done(),
+                        (row, done) -> row.suspended(untilNanos, progress, 0));
+            case JobEnd.Succeeded(byte[] result, var writes) ->
+                job.write(
+                                transaction -> writes.apply(transaction).unit(),
+                                (row, done) -> row.with(new JobProgress(1, "", result))
+                                        .in(JobStatus.SUCCEEDED))
+                        .then(done -> new Jobs(job.control()).emitStatus(job.record()));
+        };
     }
 
     private Promise<Unit> commitReverted() {

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
@@ -117,7 +118,7 @@ public final class Jobs {
 
     /** Has the SQL servers look at the jobs before their next poll. Call it after the commit. */
     public void notifyServers() {
-        context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE);
+        context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE).detach();
     }
 
     /** Records in the trace that a change of the job's status has been committed. */
@@ -167,21 +168,24 @@ public final class Jobs {
 
     /** The job once it has a wanted status. */
     public Promise<JobRecord> await(long id, Predicate<JobStatus> isWanted) {
-        return poll(id, isWanted, context.server().services().monotonicNanos());
+        long sinceNanos = context.server().services().monotonicNanos();
+        return Async.loop(
+                id,
+                _ -> poll(id).flatMap(job ->
+                        job.isPresent() && isWanted.test(job.get().status())
+                                ? Promise.ready(Async.end(job.get()))
+                                : pause(pollDelay(sinceNanos)).map(_ -> Async.again(id))));
     }
 
-    private Promise<JobRecord> poll(long id, Predicate<JobStatus> isWanted, long sinceNanos) {
+    /** The job, unless its row cannot be read at the moment. */
+    private Promise<Optional<JobRecord>> poll(long id) {
         return Transactions.run(context.kv(), transaction -> table.get(transaction, id))
                 .map(Optional::of)
                 .recover(
                         SqlError.class,
                         error -> isTransient(error)
                                 ? Promise.ready(Optional.empty())
-                                : Promise.failed(error))
-                .flatMap(job -> job.isPresent() && isWanted.test(job.get().status())
-                        ? Promise.ready(job.get())
-                        : pause(pollDelay(sinceNanos))
-                                .flatMap(woken -> poll(id, isWanted, sinceNanos)));
+                                : Promise.failed(error));
     }
 
     Promise<Unit> pause(Duration delay) {

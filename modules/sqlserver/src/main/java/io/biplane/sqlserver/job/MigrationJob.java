@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
@@ -38,11 +39,14 @@ public final class MigrationJob implements JobType {
     }
 
     private static Promise<Unit> awaitNodes(JobContext job, ClusterVersion to) {
-        return LiveInstances.obstacle(job.control(), to)
-                .flatMap(obstacle -> obstacle.map(why -> show(job, "waiting: " + why)
-                                .flatMap(shown -> job.sleep(ASK_INTERVAL))
-                                .flatMap(woken -> awaitNodes(job, to)))
-                        .orElseGet(() -> Promise.done()));
+        return Async.loop(
+                to,
+                _ -> LiveInstances.obstacle(job.control(), to)
+                        .flatMap(obstacle -> obstacle.isEmpty()
+                                ? Promise.ready(Async.end(Unit.UNIT))
+                                : show(job, "waiting: " + obstacle.get())
+                                        .andThen(() -> job.sleep(ASK_INTERVAL))
+                                        .map(_ -> Async.again(to))));
     }
 
     private static Promise<Unit> show(JobContext job, String status) {

@@ -1,6 +1,8 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.ClusterVersion;
@@ -53,20 +55,20 @@ public final class Migrations {
     private Migrations() {}
 
     /** Completes when all have succeeded. A paused job holds it up until the job is resumed. */
-    public static Promise<?> run(ControlContext context, ClusterVersion from, ClusterVersion to) {
+    public static Promise<Unit> run(
+            ControlContext context, ClusterVersion from, ClusterVersion to) {
         Jobs jobs = new Jobs(context.as(ControlContext.NODE_USER));
-        Promise<?> all = Promise.done();
-        for (Migration migration : Migration.between(from, to)) {
-            Task task = new Task(to, migration);
-            all = all.flatMap(previous -> Transactions.run(
-                            context.kv(), transaction -> job(context, jobs, transaction, task)))
-                    .then(id -> jobs.notifyServers())
-                    .flatMap(id -> jobs.await(id, JobStatus::isFinished))
-                    .then(job -> job.error().ifPresent(error -> {
-                        throw error.toException();
-                    }));
-        }
-        return all;
+        return Async.each(
+                Migration.between(from, to),
+                migration -> Transactions.run(
+                                context.kv(),
+                                transaction ->
+                                        job(context, jobs, transaction, new Task(to, migration)))
+                        .then(_ -> jobs.notifyServers())
+                        .flatMap(id -> jobs.await(id, JobStatus::isFinished))
+                        .then(job -> job.error().ifPresent(error -> {
+                            throw error.toException();
+                        })));
     }
 
     /** The id of the task's job. A restored virtual cluster may have lost the job itself. */

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.settings.registry.Setting;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -68,12 +70,19 @@ public final class Retention {
     }
 
     private Promise<Unit> deleteJobs(long beforeNanos) {
+        return Async.pages(
+                beforeNanos,
+                _ -> deleteJobBatch(beforeNanos)
+                        .map(count ->
+                                count == BATCH_ROWS ? Optional.of(beforeNanos) : Optional.empty()));
+    }
+
+    private Promise<Integer> deleteJobBatch(long beforeNanos) {
         return run(transaction -> jobs.all(transaction).map(all -> {
-                    List<JobRecord> expired = expired(all, beforeNanos);
-                    expired.forEach(job -> jobs.table().delete(transaction, job));
-                    return expired.size();
-                }))
-                .flatMap(count -> count == BATCH_ROWS ? deleteJobs(beforeNanos) : Promise.done());
+            List<JobRecord> expired = expired(all, beforeNanos);
+            expired.forEach(job -> jobs.table().delete(transaction, job));
+            return expired.size();
+        }));
     }
 
     private List<JobRecord> expired(List<JobRecord> all, long beforeNanos) {
@@ -94,16 +103,23 @@ public final class Retention {
         if (countMax <= 0 || beforeNanos <= 0) {
             return Promise.done();
         }
+        return Async.pages(
+                countMax,
+                left -> deleteEventBatch(beforeNanos, left)
+                        .map(count -> count == 0 || count >= left
+                                ? Optional.empty()
+                                : Optional.of(left - count)));
+    }
+
+    private Promise<Integer> deleteEventBatch(long beforeNanos, long countMax) {
         EventTable table = new EventTable(context.server().tenant());
         int limit = (int) Math.min(countMax, BATCH_ROWS);
         return run(transaction -> transaction
-                        .scan(table.before(beforeNanos), limit, false)
-                        .map(page -> {
-                            page.rows().forEach(row -> transaction.delete(row.key()));
-                            return page.rows().size();
-                        }))
-                .flatMap(count ->
-                        count == 0 ? Promise.done() : deleteEvents(beforeNanos, countMax - count));
+                .scan(table.before(beforeNanos), limit, false)
+                .map(page -> {
+                    page.rows().forEach(row -> transaction.delete(row.key()));
+                    return page.rows().size();
+                }));
     }
 
     private Promise<Integer> run(Function<KvTransaction, Promise<Integer>> body) {

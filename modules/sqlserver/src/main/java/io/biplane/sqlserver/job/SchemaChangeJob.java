@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
@@ -109,21 +110,14 @@ public final class SchemaChangeJob implements JobType {
 
         @Override
         public <T> Promise<T> read(Function<KvTransaction, Promise<T>> body) {
-            return read(body, job.kv().uncertainTo(), 0);
-        }
-
-        private <T> Promise<T> read(
-                Function<KvTransaction, Promise<T>> body, Timestamp uncertainTo, int attempt) {
-            return inBackground(
-                            job.kv()
-                                    .begin(new TxnOptions(
-                                            true, true, attempt, Optional.of(uncertainTo))),
-                            body)
-                    .recover(
-                            SqlError.class,
-                            error -> error.isRetryable() && attempt < READS_MAX
-                                    ? read(body, uncertainTo, attempt + 1)
-                                    : Promise.failed(error));
+            Optional<Timestamp> uncertainTo = Optional.of(job.kv().uncertainTo());
+            return Async.retry(
+                    READS_MAX + 1,
+                    SqlError.class,
+                    SqlError::isRetryable,
+                    attempt -> inBackground(
+                            job.kv().begin(new TxnOptions(true, true, attempt - 1, uncertainTo)),
+                            body));
         }
 
         private <T> Promise<T> inBackground(

@@ -101,10 +101,9 @@ public final class Conversation {
         if (isOver()) {
             return;
         }
-        if (outcome instanceof Promise.Success<Phase> next) {
-            phase = next.value();
-        } else {
-            end(sessionEnd.orElse(SqlError.from(((Promise.Failure<Phase>) outcome).error())));
+        switch (outcome) {
+            case Promise.Success<Phase>(Phase next) -> phase = next;
+            case Promise.Failure<Phase>(var error) -> end(sessionEnd.orElse(SqlError.from(error)));
         }
     }
 

@@ -55,30 +55,30 @@ final class CopyInPhase implements Conversation.Phase {
     }
 
     private Promise<Conversation.Phase> take(ClientStream.Frame frame) {
-        FrontendMessage message = FrontendDecoder.decode(frame.type(), frame.content());
-        if (message instanceof FrontendMessage.CopyData data && !frame.isTooLong()) {
-            reader.read(data.bytes(), row -> waiting.add(rows.values(row, reader)));
-            return write(false);
-        }
-        if (message instanceof FrontendMessage.CopyDone) {
-            reader.end(row -> waiting.add(rows.values(row, reader)));
-            return write(true);
-        }
-        if (message instanceof FrontendMessage.CopyFail fail) {
-            throw CopyRows.canceled(fail.reason());
-        }
-        boolean isIgnored =
-                message instanceof FrontendMessage.Flush || message instanceof FrontendMessage.Sync;
-        if (isIgnored) {
-            return Promise.ready(this);
-        }
-        if (message instanceof FrontendMessage.Terminate) {
-            return Promise.ready(Conversation.over());
-        }
-        throw new SqlException(
-                SqlState.PROTOCOL_VIOLATION,
-                String.format(
-                        "unexpected message type 0x%02X during COPY from stdin", frame.type()));
+        return switch (FrontendDecoder.decode(frame.type(), frame.content())) {
+            case FrontendMessage.CopyData(byte[] bytes)
+            when !frame.isTooLong() -> {
+                reader.read(bytes, row -> waiting.add(rows.values(row, reader)));
+                yield write(false);
+            }
+            case FrontendMessage.CopyDone _ -> {
+                reader.end(row -> waiting.add(rows.values(row, reader)));
+                yield write(true);
+            }
+            case FrontendMessage.CopyFail(String reason) -> throw CopyRows.canceled(reason);
+            case FrontendMessage.Flush _, FrontendMessage.Sync _ -> Promise.ready(this);
+            case FrontendMessage.Terminate _ -> Promise.ready(Conversation.over());
+            case FrontendMessage.Part _,
+                    FrontendMessage.CopyData _,
+                    FrontendMessage.Query _,
+                    FrontendMessage.Authentication _,
+                    FrontendMessage.FunctionCall _ ->
+                throw new SqlException(
+                        SqlState.PROTOCOL_VIOLATION,
+                        String.format(
+                                "unexpected message type 0x%02X during COPY from stdin",
+                                frame.type()));
+        };
     }
 
     /** Writes what makes whole statements, at the end all. */

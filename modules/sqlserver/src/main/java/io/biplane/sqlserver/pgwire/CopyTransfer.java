@@ -131,7 +131,7 @@ final class CopyTransfer {
         CopyRows rows = new CopyRows(session, copy.table(), columns);
         Promise<?> ready = isOwnBatch
                 ? session.call(isAtomic ? SessionCall.Batch.BEGIN : SessionCall.Batch.BEGIN_APART)
-                : Promise.ready(SessionCall.Batch.BEGIN);
+                : Promise.done();
         return ready.map(begun -> {
             describe('G', columns.size());
             return new CopyInPhase(session, rows, new CopyReader(copy.format()), owner);

@@ -1,7 +1,6 @@
 package io.biplane.sqlserver.pgwire;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -67,22 +66,16 @@ final class ExtendedQuery implements CopyTransfer.Owner {
     }
 
     private Promise<Conversation.Phase> act(FrontendMessage.Part message) {
-        if (message instanceof FrontendMessage.Parse parse) {
-            return parse.name().isEmpty() ? parseUnnamed(parse) : parse(parse);
-        } else if (message instanceof FrontendMessage.Bind bind) {
-            return bind(bind);
-        } else if (message instanceof FrontendMessage.Describe describe) {
-            return describe(describe);
-        } else if (message instanceof FrontendMessage.Execute execute) {
-            return execute(execute);
-        } else if (message instanceof FrontendMessage.Close close) {
-            return close(close);
-        } else if (message instanceof FrontendMessage.Sync) {
-            return sync();
-        } else if (message instanceof FrontendMessage.Flush) {
-            return goOn();
-        }
-        throw InvariantViolation.noCase(message);
+        return switch (message) {
+            case FrontendMessage.Parse parse ->
+                parse.name().isEmpty() ? parseUnnamed(parse) : parse(parse);
+            case FrontendMessage.Bind bind -> bind(bind);
+            case FrontendMessage.Describe describe -> describe(describe);
+            case FrontendMessage.Execute execute -> execute(execute);
+            case FrontendMessage.Close close -> close(close);
+            case FrontendMessage.Sync _ -> sync();
+            case FrontendMessage.Flush _ -> goOn();
+        };
     }
 
     private Promise<Conversation.Phase> goOn() {

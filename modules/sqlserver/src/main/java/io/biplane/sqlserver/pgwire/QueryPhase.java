@@ -1,7 +1,6 @@
 package io.biplane.sqlserver.pgwire;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -52,9 +51,24 @@ final class QueryPhase implements Conversation.Phase {
                     ? extended.refuse(failure.error())
                     : fail(failure.error());
         }
-        return message instanceof FrontendMessage.Part part
-                ? extended.take(part)
-                : takeWhole((FrontendMessage.Whole) message);
+        return switch (message) {
+            case FrontendMessage.Part part -> extended.take(part);
+            case FrontendMessage.Query(String sql) -> {
+                session.portals().remove("");
+                yield script(sql);
+            }
+            case FrontendMessage.FunctionCall _ ->
+                fail(SqlError.unsupported(
+                        "a function call by message", "Call the function by SELECT.", 0));
+            case FrontendMessage.Terminate _ -> Promise.ready(Conversation.over());
+            case FrontendMessage.Authentication _ ->
+                throw new SqlException(
+                        SqlState.PROTOCOL_VIOLATION, "invalid frontend message type " + (int) 'p');
+            // What is left of a COPY that failed.
+            case FrontendMessage.CopyData _,
+                    FrontendMessage.CopyFail _,
+                    FrontendMessage.CopyDone _ -> Promise.ready(this);
+        };
     }
 
     private static FrontendMessage decode(ClientStream.Frame frame) {
@@ -65,31 +79,6 @@ final class QueryPhase implements Conversation.Phase {
                             + " MiB that are read");
         }
         return FrontendDecoder.decode(frame.type(), frame.content());
-    }
-
-    private Promise<Conversation.Phase> takeWhole(FrontendMessage.Whole message) {
-        if (message instanceof FrontendMessage.Query query) {
-            session.portals().remove("");
-            return script(query.sql());
-        }
-        if (message instanceof FrontendMessage.FunctionCall) {
-            return fail(SqlError.unsupported(
-                    "a function call by message", "Call the function by SELECT.", 0));
-        }
-        if (message instanceof FrontendMessage.Terminate) {
-            return Promise.ready(Conversation.over());
-        }
-        if (message instanceof FrontendMessage.Authentication) {
-            throw new SqlException(
-                    SqlState.PROTOCOL_VIOLATION, "invalid frontend message type " + (int) 'p');
-        }
-        if (message instanceof FrontendMessage.CopyData
-                || message instanceof FrontendMessage.CopyFail
-                || message instanceof FrontendMessage.CopyDone) {
-            // What is left of a COPY that failed.
-            return Promise.ready(this);
-        }
-        throw InvariantViolation.noCase(message);
     }
 
     private Promise<Conversation.Phase> script(String sql) {

@@ -135,9 +135,7 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
     @Override
     public Promise<Conversation.Phase> fail(SqlError error) {
         session.error(error);
-        Promise<?> ended = isBatch
-                ? session.call(SessionCall.Batch.END)
-                : Promise.ready(SessionCall.Batch.END);
+        Promise<?> ended = isBatch ? session.call(SessionCall.Batch.END) : Promise.done();
         return ended.map(rolledBack -> {
             session.ready();
             return after;

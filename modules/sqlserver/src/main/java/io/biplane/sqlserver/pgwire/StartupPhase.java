@@ -40,16 +40,18 @@ final class StartupPhase implements Conversation.Phase {
     }
 
     private Promise<Conversation.Phase> answer(StartupPacket packet) {
-        if (packet instanceof StartupPacket.Cancel cancel) {
-            node.cancel(cancel.key());
-            return Promise.ready(Conversation.over());
-        }
-        if (packet instanceof StartupPacket.Startup startup) {
-            return login(startup);
-        }
-        // Encryption ends at the border; between it and the node bytes are plain.
-        streams.output().u8('N');
-        return Promise.ready(this);
+        return switch (packet) {
+            case StartupPacket.Cancel(var key) -> {
+                node.cancel(key);
+                yield Promise.ready(Conversation.over());
+            }
+            case StartupPacket.Startup startup -> login(startup);
+            case StartupPacket.Encryption _ -> {
+                // Encryption ends at the border; between it and the node bytes are plain.
+                streams.output().u8('N');
+                yield Promise.ready(this);
+            }
+        };
     }
 
     private Promise<Conversation.Phase> login(StartupPacket.Startup startup) {

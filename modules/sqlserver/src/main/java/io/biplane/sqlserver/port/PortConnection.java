@@ -101,13 +101,14 @@ final class PortConnection extends AbstractBehavior<PortConnection.Command> {
     }
 
     private Behavior<Command> onHeard(Heard heard) {
-        if (heard.message() instanceof PortProtocol.Received received) {
-            windows.onReceived(received.bytes());
-        } else if (heard.message() instanceof PortProtocol.Read read) {
-            windows.onRead(read.count());
-        } else if (heard.message() instanceof PortProtocol.HungUp) {
-            windows.close();
-            conversation.abandon();
+        switch (heard.message()) {
+            case PortProtocol.Received(var _, var bytes) -> windows.onReceived(bytes);
+            case PortProtocol.Read(var _, int count) -> windows.onRead(count);
+            case PortProtocol.HungUp _ -> {
+                windows.close();
+                conversation.abandon();
+            }
+            case PortProtocol.Open _ -> {}
         }
         return proceed();
     }
@@ -118,11 +119,13 @@ final class PortConnection extends AbstractBehavior<PortConnection.Command> {
     }
 
     private Behavior<Command> onTold(Told told) {
-        if (told.event() instanceof SessionProtocol.Called called) {
-            link.onCalled(called);
-        } else if (told.event() instanceof SessionProtocol.Closed closed) {
-            link.onClosed();
-            onEnd(closed);
+        switch (told.event()) {
+            case SessionProtocol.Called called -> link.onCalled(called);
+            case SessionProtocol.Closed closed -> {
+                link.onClosed();
+                onEnd(closed);
+            }
+            case SessionProtocol.Reply _ -> {}
         }
         return proceed();
     }

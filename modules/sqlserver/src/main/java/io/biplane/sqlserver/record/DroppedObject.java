@@ -10,7 +10,6 @@ import io.biplane.sql.types.KeyEncoding;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The payload of a job that clears a dropped virtual cluster, database, table or index.
@@ -46,9 +45,8 @@ public record DroppedObject(TenantId tenant, List<Long> tables, long index, bool
 
     /** @param what names the object in the job's description */
     public JobSpec job(String what) {
-        ByteWriter out =
-                new ByteWriter(16).varint(FORMAT).varint(tenant.value()).varint(tables.size());
-        tables.forEach(out::varint);
+        ByteWriter out = new ByteWriter(16).varint(FORMAT).varint(tenant.value());
+        out.list(tables, out::varint);
         return new JobSpec(
                 JOB_TYPE,
                 "GC for " + what,
@@ -62,7 +60,7 @@ public record DroppedObject(TenantId tenant, List<Long> tables, long index, bool
         ByteReader in = new ByteReader(job.payload());
         in.version(FORMAT);
         TenantId tenant = new TenantId(in.varint());
-        List<Long> tables = Stream.generate(in::varint).limit(in.count(1)).toList();
+        List<Long> tables = in.list(in::varint);
         return new DroppedObject(tables.isEmpty() ? tenant : owner, tables, in.varint(), in.bool());
     }
 }

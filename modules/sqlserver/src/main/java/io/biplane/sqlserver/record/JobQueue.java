@@ -115,15 +115,13 @@ public final class JobQueue {
     }
 
     private static Object[] row(Entry entry) {
-        return entry instanceof JobEntry job
-                ? new Object[] {
-                    -job.dueAtNanos(),
-                    job.id(),
-                    FORMAT,
-                    job.status().name(),
-                    coordinator(job.claim()),
-                    job.claim().run()
-                }
-                : new Object[] {-entry.dueAtNanos(), entry.id(), FORMAT, SCHEDULE, 0L, 0L};
+        return switch (entry) {
+            case JobEntry(long dueAtNanos, long id, JobStatus status, JobClaim claim) ->
+                new Object[] {
+                    -dueAtNanos, id, FORMAT, status.name(), coordinator(claim), claim.run()
+                };
+            case ScheduleEntry(long dueAtNanos, long id) ->
+                new Object[] {-dueAtNanos, id, FORMAT, SCHEDULE, 0L, 0L};
+        };
     }
 }

@@ -59,11 +59,10 @@ public final class RpcWire {
 
     private static void write(Reply reply, WireWriter out) {
         out.varint(reply.id());
-        if (reply.outcome() instanceof Promise.Failure<Bytes> failure) {
-            ErrorCodec.write(out.bool(false), SqlError.from(failure.error()));
-        } else {
-            out.bool(true)
-                    .varBytes(((Promise.Success<Bytes>) reply.outcome()).value().array());
+        switch (reply.outcome()) {
+            case Promise.Success<Bytes>(Bytes body) -> out.bool(true).varBytes(body.array());
+            case Promise.Failure<Bytes>(var error) ->
+                ErrorCodec.write(out.bool(false), SqlError.from(error));
         }
     }
 

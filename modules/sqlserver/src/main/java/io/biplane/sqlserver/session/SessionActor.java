@@ -11,7 +11,6 @@ import akka.actor.typed.javadsl.TimerScheduler;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.Invariant;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.HostServices;
@@ -303,7 +302,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         if (!isPart) {
             client.activity().onBegin(sqlOf(statement));
         }
-        run(statement).then(done -> onResult(statement, done));
+        run(statement).then(done -> onResult(statement, done)).detach();
     }
 
     private String sqlOf(SessionProtocol.Statement statement) {
@@ -313,16 +312,14 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     }
 
     private Promise<StatementResult> run(SessionProtocol.Statement statement) {
-        if (statement instanceof SessionProtocol.Execute execute) {
-            return session.execute(execute.sql(), execute.parameters());
-        } else if (statement instanceof SessionProtocol.Prepare prepare) {
-            return session.prepare(prepare.name(), prepare.sql());
-        } else if (statement instanceof SessionProtocol.ExecutePrepared execute) {
-            return session.executePrepared(execute.name(), execute.parameters());
-        } else if (statement instanceof SessionProtocol.Call call) {
-            return protocol.call(call.call());
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case SessionProtocol.Execute execute ->
+                session.execute(execute.sql(), execute.parameters());
+            case SessionProtocol.Prepare prepare -> session.prepare(prepare.name(), prepare.sql());
+            case SessionProtocol.ExecutePrepared execute ->
+                session.executePrepared(execute.name(), execute.parameters());
+            case SessionProtocol.Call call -> protocol.call(call.call());
+        };
     }
 
     private void onResult(SessionProtocol.Statement statement, StatementResult result) {
@@ -389,10 +386,21 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     /** Takes answers until none is missing, or the limit of a drain; its own timers end nothing. */
     private Behavior<SessionProtocol.Command> lingering(Behavior<SessionProtocol.Command> stopped) {
         return Behaviors.receiveMessage(message -> {
-            if (message instanceof SessionProtocol.KvAnswered answered) {
-                kv.onAnswer(answered.answer());
-            } else if (message instanceof SessionProtocol.CoordinatorAnswered answered) {
-                coordinator.onAnswer(answered.answer());
+            switch (message) {
+                case SessionProtocol.KvAnswered(var answer) -> kv.onAnswer(answer);
+                case SessionProtocol.CoordinatorAnswered(var answer) ->
+                    coordinator.onAnswer(answer);
+                case SessionProtocol.Statement _,
+                        SessionProtocol.Cancel _,
+                        SessionProtocol.CancelQuery _,
+                        SessionProtocol.Close _,
+                        SessionProtocol.Drain _,
+                        SessionProtocol.End _,
+                        SessionProtocol.StatementTimedOut _,
+                        SessionProtocol.Turn _,
+                        SessionProtocol.Wake _,
+                        SessionProtocol.FlowTold _,
+                        SessionProtocol.Located _ -> {}
             }
             boolean isOver =
                     message instanceof SessionProtocol.End end && end.sqlState().equals(SHUTDOWN)

@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.session;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.host.NodeLog;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
@@ -113,15 +112,11 @@ final class StatementLog {
     }
 
     static String text(SessionProtocol.Statement statement) {
-        if (statement instanceof SessionProtocol.Execute execute) {
-            return execute.sql();
-        } else if (statement instanceof SessionProtocol.Prepare prepare) {
-            return prepare.sql();
-        } else if (statement instanceof SessionProtocol.ExecutePrepared execute) {
-            return "EXECUTE " + execute.name();
-        } else if (statement instanceof SessionProtocol.Call call) {
-            return call.call().running().orElse("");
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case SessionProtocol.Execute execute -> execute.sql();
+            case SessionProtocol.Prepare prepare -> prepare.sql();
+            case SessionProtocol.ExecutePrepared execute -> "EXECUTE " + execute.name();
+            case SessionProtocol.Call call -> call.call().running().orElse("");
+        };
     }
 }

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -79,16 +78,6 @@ public record ControlState(
     /** Overrides for one tenant id, 0 for all, by name. */
     public SortedMap<String, String> overridesOf(long target) {
         return overrides.getOrDefault(target, Collections.emptySortedMap());
-    }
-
-    /** The virtual cluster of that name that is not being dropped. */
-    public Optional<TenantRecord> byName(String name) {
-        for (TenantRecord tenant : tenants.values()) {
-            if (tenant.name().equals(name) && tenant.dataState() != DataState.DROPPING) {
-                return Optional.of(tenant);
-            }
-        }
-        return Optional.empty();
     }
 
     /** Virtual clusters that each node is to serve, the system one not included. */

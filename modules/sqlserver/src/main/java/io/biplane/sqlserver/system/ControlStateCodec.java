@@ -5,7 +5,6 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.TenantId;
 import io.biplane.sqlserver.record.TenantRecord;
 
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,16 +20,13 @@ public final class ControlStateCodec {
     /** The bytes; equal states have equal ones. */
     public static byte[] encode(ControlState state) {
         ByteWriter out = new ByteWriter(512).varint(FORMAT);
-        out.varint(state.tenants().size());
-        for (TenantRecord tenant : state.tenants().values()) {
-            out.varint(tenant.id().value()).varBytes(tenant.encode());
-        }
+        out.list(
+                state.tenants().values(),
+                tenant -> out.varint(tenant.id().value()).varBytes(tenant.encode()));
         write(out, state.settings());
-        out.varint(state.overrides().size());
-        for (Map.Entry<Long, SortedMap<String, String>> target :
-                state.overrides().entrySet()) {
-            write(out.varint(target.getKey()), target.getValue());
-        }
+        out.list(
+                state.overrides().entrySet(),
+                target -> write(out.varint(target.getKey()), target.getValue()));
         return out.toBytes();
     }
 

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.system;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.admin.EventSink;
@@ -33,7 +34,7 @@ public final class EventLog implements EventSink {
     }
 
     @Override
-    public Promise<?> write(List<Event> events) {
+    public Promise<Unit> write(List<Event> events) {
         ServerView server = context.server();
         List<EventTable.Entry> entries = events.stream()
                 .map(event -> new EventTable.Entry(

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.system;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.sql.admin.ControlReply;
@@ -13,6 +14,7 @@ import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.context.CoordinatorPort;
+import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.TenantRecord;
 
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What statements and jobs share: transactions that are tried again, rows of
@@ -38,19 +41,11 @@ public final class Transactions {
 
     /** Runs {@code body} in a transaction, commits it, and does so again after a conflict. */
     public static <T> Promise<T> run(KvConnection kv, Function<KvTransaction, Promise<T>> body) {
-        return attempt(kv, body, 0);
-    }
-
-    private static <T> Promise<T> attempt(
-            KvConnection kv, Function<KvTransaction, Promise<T>> body, int attempt) {
-        KvTransaction transaction = kv.begin(new TxnOptions(false, false, attempt));
-        Promise<T> result = body.apply(transaction)
-                .flatMap(value -> transaction.commit().map(end -> end.orThrow(value)));
-        return result.recover(
-                SqlError.class,
-                error -> error.isRetryable() && attempt + 1 < ATTEMPTS_MAX
-                        ? attempt(kv, body, attempt + 1)
-                        : Promise.failed(error));
+        return Async.retry(ATTEMPTS_MAX, SqlError.class, SqlError::isRetryable, attempt -> {
+            KvTransaction transaction = kv.begin(new TxnOptions(false, false, attempt - 1));
+            return body.apply(transaction)
+                    .flatMap(value -> transaction.commit().map(end -> end.orThrow(value)));
+        });
     }
 
     /** All rows of {@code system.tenants}, those being dropped included, by id. */
@@ -67,12 +62,13 @@ public final class Transactions {
     /** All pairs of a span. */
     public static Promise<List<ScanPage.Pair>> scan(
             KvTransaction transaction, Span span, List<ScanPage.Pair> rows) {
-        return transaction.scan(span, PAGE_ROWS, false).flatMap(page -> {
-            rows.addAll(page.rows());
-            return page.resume().isPresent()
-                    ? scan(transaction, page.resume().get(), rows)
-                    : Promise.ready(rows);
-        });
+        return Async.pages(
+                        span,
+                        rest -> transaction.scan(rest, PAGE_ROWS, false).map(page -> {
+                            rows.addAll(page.rows());
+                            return page.resume();
+                        }))
+                .map(_ -> rows);
     }
 
     /** The one virtual cluster meant. Fails with 42704. */
@@ -81,26 +77,24 @@ public final class Transactions {
     }
 
     public static Optional<TenantRecord> lookUp(List<TenantRecord> tenants, TenantSpec spec) {
-        for (TenantRecord tenant : tenants) {
-            boolean isMeant = spec instanceof TenantSpec.ByName byName
-                    ? tenant.name().equals(byName.name())
-                            && tenant.dataState() != io.biplane.sqlserver.record.DataState.DROPPING
-                    : spec instanceof TenantSpec.ById byId && tenant.id().value() == byId.id();
-            if (isMeant) {
-                return Optional.of(tenant);
-            }
-        }
-        return Optional.empty();
+        Predicate<TenantRecord> isMeant = switch (spec) {
+            case TenantSpec.ByName(String name) ->
+                tenant -> tenant.name().equals(name) && tenant.dataState() != DataState.DROPPING;
+            case TenantSpec.ById(long id) -> tenant -> tenant.id().value() == id;
+            case TenantSpec.All _ -> _ -> false;
+        };
+        return tenants.stream().filter(isMeant).findFirst();
     }
 
     private static SqlError unknown(TenantSpec spec) {
-        if (spec == TenantSpec.All.ALL) {
-            return SqlError.of(SqlState.SYNTAX_ERROR, "ALL is not allowed in this statement");
-        }
-        String text = spec instanceof TenantSpec.ByName byName
-                ? "tenant \"" + byName.name() + "\" does not exist"
-                : "tenant \"" + ((TenantSpec.ById) spec).id() + "\" does not exist";
-        return SqlError.of(SqlState.UNDEFINED_OBJECT, text);
+        return switch (spec) {
+            case TenantSpec.ByName(String name) ->
+                SqlError.of(SqlState.UNDEFINED_OBJECT, "tenant \"" + name + "\" does not exist");
+            case TenantSpec.ById(long id) ->
+                SqlError.of(SqlState.UNDEFINED_OBJECT, "tenant \"" + id + "\" does not exist");
+            case TenantSpec.All _ ->
+                SqlError.of(SqlState.SYNTAX_ERROR, "ALL is not allowed in this statement");
+        };
     }
 
     /** Has this node and the others read the system's rows anew, then answers {@code Done}. */

@@ -33,27 +33,29 @@ public final class ZoneStore {
     }
 
     /** Gives the fields of indexes to the indexes with the new ids. */
-    public Promise<?> move(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
-        return stored(transaction).then(stored -> {
-            TreeMap<ZoneId, ZoneConfig> moved = new TreeMap<>(stored);
-            newIds.forEach((old, id) -> Optional.ofNullable(moved.remove(new ZoneId(tableId, old)))
-                    .ifPresent(config -> moved.put(new ZoneId(tableId, id), config)));
-            table.write(transaction, stored, moved);
-        });
+    public Promise<Unit> move(KvTransaction transaction, long tableId, Map<Long, Long> newIds) {
+        return stored(transaction)
+                .then(stored -> {
+                    TreeMap<ZoneId, ZoneConfig> moved = new TreeMap<>(stored);
+                    newIds.forEach((old, id) -> Optional.ofNullable(
+                                    moved.remove(new ZoneId(tableId, old)))
+                            .ifPresent(config -> moved.put(new ZoneId(tableId, id), config)));
+                    table.write(transaction, stored, moved);
+                })
+                .unit();
     }
 
     /** Keeps the fields of tables that are about to be dropped, so that their TTL still holds. */
-    public Promise<?> keepForDropped(KvTransaction transaction, Collection<Long> tables) {
+    public Promise<Unit> keepForDropped(KvTransaction transaction, Collection<Long> tables) {
         return stored(transaction)
                 .flatMap(stored -> stored.isEmpty()
                         ? Promise.done()
-                        : catalog(transaction).map(catalog -> {
-                            table.write(
-                                    transaction,
-                                    new TreeMap<>(),
-                                    new ZoneTree(catalog, stored).rowsForDropped(tables));
-                            return Unit.UNIT;
-                        }));
+                        : catalog(transaction)
+                                .then(catalog -> table.write(
+                                        transaction,
+                                        new TreeMap<>(),
+                                        new ZoneTree(catalog, stored).rowsForDropped(tables)))
+                                .unit());
     }
 
     /** The zones and the catalog, as of one instant. */

@@ -4,7 +4,6 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.StatusStatement;
@@ -102,11 +101,14 @@ final class ClientSessions {
     StatusReply answer(StatusRequest.ToServer request) {
         List<ListedSession> found = new ArrayList<>();
         activities.forEach((id, activity) -> activity.info().ifPresent(info -> {
-            if (!(request instanceof StatusRequest.Cancel cancel)) {
-                found.add(info);
-            } else if (info.has(cancel.work(), cancel.id())) {
-                found.add(info);
-                open.get(id).tell(commandOf(cancel));
+            switch (request) {
+                case StatusRequest.ListSessions _ -> found.add(info);
+                case StatusRequest.Cancel cancel -> {
+                    if (info.has(cancel.work(), cancel.id())) {
+                        found.add(info);
+                        open.get(id).tell(commandOf(cancel));
+                    }
+                }
             }
         }));
         return new StatusReply.Sessions(found);
@@ -117,13 +119,6 @@ final class ClientSessions {
         return cancel.work() == StatusStatement.Work.SESSIONS
                 ? new SessionProtocol.End("08006", "terminating connection due to CANCEL SESSION")
                 : new SessionProtocol.CancelQuery(cancel.id());
-    }
-
-    /** Keeps a login among the pending ones until its user is read. */
-    private <T> Promise<T> whilePending(ConnectProtocol.ToServer request, Promise<T> read) {
-        pending.add(request);
-        read.onComplete(outcome -> pending.remove(request));
-        return read;
     }
 
     /** The server ends: those whose user is being read get no other answer. */
@@ -144,42 +139,33 @@ final class ClientSessions {
         if (isTurnedAway(request)) {
             return;
         }
-        if (request instanceof ConnectProtocol.Connect connect) {
-            whilePending(request, verifier(connect.user())).onComplete(read -> {
-                if (read instanceof Promise.Failure<Optional<String>> failure) {
-                    refuse(
-                            connect,
-                            SqlError.from(failure.error()).code(),
-                            failure.error().message());
-                } else {
-                    admit(connect, ((Promise.Success<Optional<String>>) read).value());
-                }
-            });
-        } else if (request instanceof ConnectProtocol.Identify identify) {
-            withUsers(
-                    identify,
-                    users -> identify.replyTo()
-                            .tell(asked(users, identify.user(), identify.isLocal())));
-        } else if (request instanceof ConnectProtocol.Admit admit) {
-            admitProven(admit);
-        } else {
-            throw InvariantViolation.noCase(request);
+        switch (request) {
+            case ConnectProtocol.Connect connect ->
+                afterRead(connect, verifier(connect.user()), verifier -> admit(connect, verifier));
+            case ConnectProtocol.Identify(var _, String user, boolean isLocal, var replyTo) ->
+                withUsers(request, users -> replyTo.tell(asked(users, user, isLocal)));
+            case ConnectProtocol.Admit admit -> admitProven(admit);
         }
+    }
+
+    /** Goes on with what was read, or refuses. Until then {@link #reset} refuses the request. */
+    private <T> void afterRead(
+            ConnectProtocol.ToServer request, Promise<T> read, Consumer<? super T> next) {
+        pending.add(request);
+        read.onComplete(outcome -> {
+            pending.remove(request);
+            switch (outcome) {
+                case Promise.Success<T>(T value) -> next.accept(value);
+                case Promise.Failure<T>(var error) ->
+                    refuse(request, SqlError.from(error).code(), error.message());
+            }
+        });
     }
 
     /** Goes on with the users as they are now; refuses if they cannot be read. */
     private void withUsers(
             ConnectProtocol.ToServer request, Consumer<Map<String, UserRecord>> next) {
-        whilePending(request, UserDirectory.refresh(state, kv)).onComplete(read -> {
-            if (read instanceof Promise.Failure<TreeMap<String, UserRecord>> failure) {
-                refuse(
-                        request,
-                        SqlError.from(failure.error()).code(),
-                        failure.error().message());
-            } else {
-                next.accept(((Promise.Success<TreeMap<String, UserRecord>>) read).value());
-            }
-        });
+        afterRead(request, UserDirectory.refresh(state, kv), next);
     }
 
     /**

@@ -72,10 +72,7 @@ final class LeaseManager implements DescriptorLeases {
                 .apply(port)
                 .flatMap(written -> port.send(List.of(read)))
                 .map(reply -> {
-                    if (!(reply instanceof BatchReply.Ok ok)) {
-                        throw KvPort.errorOf(reply).toException();
-                    }
-                    return ((KvResponse.Value) ok.responses().get(0))
+                    return ((KvResponse.Value) KvPort.responses(reply).get(0))
                             .value()
                             .map(InstanceRecord::decode)
                             .flatMap(own -> lease(own, Collections.emptySortedMap()));

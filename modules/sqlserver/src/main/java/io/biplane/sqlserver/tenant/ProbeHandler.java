@@ -3,7 +3,6 @@ package io.biplane.sqlserver.tenant;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
-import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.sqlserver.system.UserDirectory;
 import io.biplane.sqlserver.transaction.KvPort;
@@ -34,19 +33,12 @@ final class ProbeHandler {
         }
         Timestamp at = state.readerTime().orElse(Timestamp.ZERO);
         Promise<?> done = request.isPresent()
-                ? kv.send(List.of(request.get()), at, at).map(ProbeHandler::checked)
+                ? kv.send(List.of(request.get()), at, at).map(KvPort::responses)
                 : UserDirectory.refresh(state, kv);
         done.onComplete(outcome -> probe.failure()
                 .accept(
                         outcome instanceof Promise.Failure<?> failure
                                 ? Optional.of(failure.error().message())
                                 : Optional.empty()));
-    }
-
-    private static BatchReply checked(BatchReply reply) {
-        if (!(reply instanceof BatchReply.Ok)) {
-            throw KvPort.errorOf(reply).toException();
-        }
-        return reply;
     }
 }

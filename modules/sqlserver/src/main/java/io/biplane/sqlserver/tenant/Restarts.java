@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Backoff;
 import io.biplane.base.id.TenantId;
 
 import java.time.Duration;
@@ -13,16 +14,14 @@ import java.util.TreeMap;
  * for.
  */
 final class Restarts {
-    private static final long FIRST_MILLIS = 500;
-    private static final long LONGEST_MILLIS = 10_000;
+    private static final Backoff PAUSES =
+            Backoff.of(Duration.ofMillis(500), Duration.ofSeconds(10));
 
     private final TreeMap<TenantId, Integer> failures = new TreeMap<>();
 
     /** Counts a failure; the pause before the next start. */
     Duration afterFailure(TenantId tenant) {
-        int count = failures.merge(tenant, 1, Integer::sum);
-        long millis = FIRST_MILLIS << Math.min(count - 1, 10);
-        return Duration.ofMillis(Math.min(millis, LONGEST_MILLIS));
+        return PAUSES.after(failures.merge(tenant, 1, Integer::sum));
     }
 
     /** It serves: the row of failures is over. */

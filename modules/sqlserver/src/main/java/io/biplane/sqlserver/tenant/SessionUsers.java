@@ -2,7 +2,6 @@ package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
-import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.error.SqlError;
@@ -74,14 +73,10 @@ final class SessionUsers {
             if (status == Status.CONFIRMED && leases.held().isPresent()) {
                 return Promise.ready(revision);
             }
-            return kv.send(List.of(read(user))).flatMap(reply -> {
-                if (!(reply instanceof BatchReply.Ok ok)) {
-                    return Promise.failed(KvPort.errorOf(reply));
-                }
-                return isIn(ok.responses().get(0))
-                        ? Promise.ready(revision)
-                        : Promise.failed(dropped());
-            });
+            return kv.send(List.of(read(user)))
+                    .flatMap(reply -> isIn(KvPort.responses(reply).get(0))
+                            ? Promise.ready(revision)
+                            : Promise.failed(dropped()));
         }
 
         private SqlError dropped() {

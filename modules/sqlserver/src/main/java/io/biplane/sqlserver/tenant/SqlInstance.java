@@ -1,6 +1,8 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
@@ -59,8 +61,8 @@ final class SqlInstance {
      * Renews the instance's row. A failure is left to the next beat. A server that has not signed
      * on leaves the row of the one before it as it is.
      */
-    Promise<?> heartbeat() {
-        return isSignedOn ? putRow(kv) : Promise.done();
+    Promise<Unit> heartbeat() {
+        return isSignedOn ? putRow(kv).unit() : Promise.done();
     }
 
     /** Writes the first row, and tells the other servers of it. */
@@ -76,7 +78,9 @@ final class SqlInstance {
     void showDraining() {
         isDraining = true;
         if (isSignedOn && context.server().version().isAtLeast(InstanceRecord.HAS_DRAINING)) {
-            putRow(kv).then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE));
+            putRow(kv)
+                    .then(answered -> tellOthers(FlowProtocol.InstancesChanged.INSTANCE))
+                    .detach();
         }
     }
 
@@ -100,7 +104,7 @@ final class SqlInstance {
     }
 
     /** Takes the row back. The answer, good or bad, ends the server. */
-    Promise<?> signOff() {
+    Promise<Unit> signOff() {
         if (lastRow.isEmpty()) {
             return Promise.done();
         }
@@ -113,15 +117,16 @@ final class SqlInstance {
      * crashed and the next has written its row under the same key. A refusal that reaches this
      * server shows that there is no next one yet, so the row is from another of its heartbeats.
      */
-    private Promise<BatchReply> deleteRow(byte[] expected) {
+    private Promise<Unit> deleteRow(byte[] last) {
         Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
-        return kv.send(List.of(
-                        new KvRequest.ConditionalPut(key, expected, expected),
-                        new KvRequest.Delete(key)))
-                .flatMap(reply -> reply instanceof BatchReply.ConditionFailed failed
-                                && failed.actual().isPresent()
-                        ? deleteRow(failed.actual().get())
-                        : Promise.ready(reply));
+        return Async.pages(
+                last,
+                expected -> kv.send(List.of(
+                                new KvRequest.ConditionalPut(key, expected, expected),
+                                new KvRequest.Delete(key)))
+                        .map(reply -> reply instanceof BatchReply.ConditionFailed failed
+                                ? failed.actual()
+                                : Optional.empty()));
     }
 
     /** The system's servers are known by what they say of themselves. */

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
@@ -69,56 +70,36 @@ final class StatisticsFlush {
         }
         SortedMap<String, Long> counts = statistics.take();
         long nowNanos = setup.services().wallNanos();
-        Flush flush =
-                new Flush(counts.entrySet().iterator(), nowNanos - nowNanos % AGGREGATION_NANOS);
-        flush.next();
-        return flush.over.then(written -> setup.services()
-                .emit(new SqlServerChange.StatisticsFlushed(state.name(), written)));
+        long aggregatedAtNanos = nowNanos - nowNanos % AGGREGATION_NANOS;
+        Iterator<Map.Entry<String, Long>> left = counts.entrySet().iterator();
+        // With a row that fails the rest is lost: each would wait as long for a range without a
+        // quorum, and hold up a drain.
+        return Async.<Integer, Integer>loop(
+                        0,
+                        written -> left.hasNext()
+                                ? add(aggregatedAtNanos, left.next())
+                                        .map(isWritten -> isWritten
+                                                ? Async.again(written + 1)
+                                                : Async.end(written))
+                                : Promise.ready(Async.end(written)))
+                .then(written -> setup.services()
+                        .emit(new SqlServerChange.StatisticsFlushed(state.name(), written)));
     }
 
-    /** The rows of one flush, a write at a time. */
-    private final class Flush {
-        private final Iterator<Map.Entry<String, Long>> left;
-        private final long aggregatedAtNanos;
-        private final Promise<Integer> over = Promise.pending();
-        private int written;
-
-        Flush(Iterator<Map.Entry<String, Long>> left, long aggregatedAtNanos) {
-            this.left = left;
-            this.aggregatedAtNanos = aggregatedAtNanos;
-        }
-
-        void next() {
-            if (left.hasNext()) {
-                Map.Entry<String, Long> row = left.next();
-                add(row.getKey(), row.getValue(), Optional.empty());
-            } else {
-                over.complete(written);
-            }
-        }
-
-        /**
-         * Adds to the row if another server has made it. With a row that fails the rest is lost:
-         * each would wait as long for a range without a quorum, and hold up a drain.
-         */
-        private void add(String fingerprint, long count, Optional<byte[]> known) {
-            var key = SystemTables.statement(state.tenant(), aggregatedAtNanos, fingerprint);
+    /** Writes a row, or adds to it if another server has made it; whether that succeeded. */
+    private Promise<Boolean> add(long aggregatedAtNanos, Map.Entry<String, Long> count) {
+        var key = SystemTables.statement(state.tenant(), aggregatedAtNanos, count.getKey());
+        return Async.loop(Optional.<byte[]>empty(), known -> {
             long before =
                     known.map(value -> StatementRecord.decode(value).count()).orElse(0L);
-            byte[] sum = new StatementRecord(before + count).encode();
+            byte[] sum = new StatementRecord(before + count.getValue()).encode();
             KvRequest write = known.isPresent()
                     ? new KvRequest.ConditionalPut(key, known.get(), sum)
                     : new KvRequest.PutIfAbsent(key, sum);
-            kv.send(List.of(write)).then(reply -> {
-                if (reply instanceof BatchReply.ConditionFailed other) {
-                    add(fingerprint, count, other.actual());
-                } else if (reply instanceof BatchReply.Ok) {
-                    written++;
-                    next();
-                } else {
-                    over.complete(written);
-                }
-            });
-        }
+            return kv.send(List.of(write))
+                    .map(reply -> reply instanceof BatchReply.ConditionFailed other
+                            ? Async.again(other.actual())
+                            : Async.end(reply instanceof BatchReply.Ok));
+        });
     }
 }

@@ -269,18 +269,20 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             if (isReader || requests.size() > ownCount) {
                 pace.wake(); // nobody announces a new reader time or password
             }
-            kv.send(requests).then(reply -> {
-                if (reply instanceof BatchReply.Ok ok) {
-                    users.onRead(ok.responses().subList(ownCount, requests.size()));
-                    if (isReader) {
-                        ((KvResponse.Value) ok.responses().get(ownCount - 1))
-                                .value()
-                                .map(ReaderTime::decode)
-                                .ifPresent(state::readerTime);
-                    }
-                }
-                onRead(reply);
-            });
+            kv.send(requests)
+                    .then(reply -> {
+                        if (reply instanceof BatchReply.Ok ok) {
+                            users.onRead(ok.responses().subList(ownCount, requests.size()));
+                            if (isReader) {
+                                ((KvResponse.Value) ok.responses().get(ownCount - 1))
+                                        .value()
+                                        .map(ReaderTime::decode)
+                                        .ifPresent(state::readerTime);
+                            }
+                        }
+                        onRead(reply);
+                    })
+                    .detach();
         }
     }
 
@@ -366,7 +368,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             begin();
         } else if (leases.held().isEmpty() && !state.isLeaving()) {
             // The range answers again: statements are slow until the row is renewed.
-            instance.heartbeat();
+            instance.heartbeat().detach();
         }
         readIf(reads.beginNext());
     }
@@ -399,7 +401,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                     .onChange(
                             interval, any -> self.tell(TenantServerProtocol.News.INTERVAL_CHANGED));
         }
-        instance.signOn().then(answered -> readIf(reads.onChange()));
+        instance.signOn().then(answered -> readIf(reads.onChange())).detach();
         instance.gossip(false);
         rpc.bind(arrival -> self.tell(new TenantServerProtocol.Called(arrival)));
         parent.events()
@@ -471,10 +473,10 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 readIf(pace.tick() && reads.begin());
             }
             case RETRY -> readIf(reads.begin());
-            case HEARTBEAT -> instance.heartbeat();
+            case HEARTBEAT -> instance.heartbeat().detach();
             case UPGRADE -> instance.upgrade();
             case STATISTICS -> {
-                statistics.run();
+                statistics.run().detach();
                 timers.startSingleTimer(timer, statistics.untilNext());
             }
             case KEEP_ALIVE -> {
@@ -575,16 +577,17 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         setup.services()
                 .emit(new SqlServerChange.TenantStopped(
                         state.tenant(), state.name(), setup.node()));
-        statistics.run().then(written -> {
-            timers.cancelAll();
-            // While a commit may be on its way the row stays, so that schema changes wait.
-            Promise<?> last =
-                    parent.commits().areOver() ? instance.signOff() : instance.heartbeat();
-            last.onComplete(outcome -> {
-                sessions.reset();
-                state.end();
-            });
-        });
+        statistics
+                .run()
+                .andThen(() -> {
+                    timers.cancelAll();
+                    // While a commit may be on its way the row stays, so that schema changes wait.
+                    return parent.commits().areOver() ? instance.signOff() : instance.heartbeat();
+                })
+                .onComplete(_ -> {
+                    sessions.reset();
+                    state.end();
+                });
         // One that has never signed on has nothing to write, and no answer would come.
         return stoppedIfEnded();
     }

@@ -2,7 +2,6 @@ package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
-import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sqlserver.record.SystemTables;
@@ -65,11 +64,8 @@ final class Users {
     Promise<Optional<String>> load(KvPort kv, String user) {
         return kv.send(List.of(new KvRequest.Get(SystemTables.user(tenant, user))))
                 .map(reply -> {
-                    if (!(reply instanceof BatchReply.Ok ok)) {
-                        throw KvPort.errorOf(reply).toException();
-                    }
                     Optional<String> verifier = ((KvResponse.Value)
-                                    ok.responses().get(0))
+                                    KvPort.responses(reply).get(0))
                             .value()
                             .map(UserRow::decode)
                             .map(UserRow::credential);

@@ -320,19 +320,23 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
         if (entry == null) {
             return this;
         }
-        if (event instanceof TenantServerProtocol.Serving serving) {
-            restarts.onServing(id);
-            entry.isServing = true;
-            routes.set(routes.current().with(event.tenant().name(), serving.connections()));
-        } else if (event instanceof TenantServerProtocol.Refused) {
-            pause(id, REFUSED_RETRY);
-            getContext().stop(entry.server);
-        } else if (event instanceof TenantServerProtocol.Draining draining) {
-            entry.sessions = draining.sessions();
-            if (draining.phase() == ServerDrain.Phase.DONE) {
-                routes.set(routes.current().without(event.tenant().name()));
+        switch (event) {
+            case TenantServerProtocol.Serving(TenantRecord tenant, var connections) -> {
+                restarts.onServing(id);
+                entry.isServing = true;
+                routes.set(routes.current().with(tenant.name(), connections));
             }
-            report();
+            case TenantServerProtocol.Refused _ -> {
+                pause(id, REFUSED_RETRY);
+                getContext().stop(entry.server);
+            }
+            case TenantServerProtocol.Draining(TenantRecord tenant, var phase, int sessions) -> {
+                entry.sessions = sessions;
+                if (phase == ServerDrain.Phase.DONE) {
+                    routes.set(routes.current().without(tenant.name()));
+                }
+                report();
+            }
         }
         settle();
         return this;

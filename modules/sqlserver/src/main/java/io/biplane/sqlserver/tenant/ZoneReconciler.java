@@ -82,7 +82,9 @@ public final class ZoneReconciler {
                     reconciled = outcome instanceof Promise.Success<?> ? inputs : Optional.empty();
                     if (outcome instanceof Promise.Success<Boolean> wrote && wrote.value()) {
                         // Idle nodes poll the records less often until they are notified.
-                        context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE);
+                        context.coordinator()
+                                .ask(CoordinatorPort.RefreshOwn.INSTANCE)
+                                .detach();
                     }
                 });
     }

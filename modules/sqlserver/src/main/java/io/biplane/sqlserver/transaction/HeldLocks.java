@@ -78,13 +78,8 @@ final class HeldLocks {
         Promise<BatchReply> awaited = Promise.pending();
         outstanding.put(batch.txn(), awaited);
         port.send(batch).onComplete(outcome -> {
-            if (outstanding.remove(batch.txn()) == null) {
-                return;
-            }
-            if (outcome instanceof Promise.Success<BatchReply> replied) {
-                awaited.complete(replied.value());
-            } else {
-                awaited.fail(((Promise.Failure<BatchReply>) outcome).error());
+            if (outstanding.remove(batch.txn()) != null) {
+                awaited.settleIfPending(outcome);
             }
         });
         return awaited.then(this::noteAbort);

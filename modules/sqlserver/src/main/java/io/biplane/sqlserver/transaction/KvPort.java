@@ -6,6 +6,7 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -15,6 +16,7 @@ import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.identity.ProcessIds;
@@ -30,7 +32,6 @@ import io.biplane.sql.exec.LeafTransaction;
 import io.biplane.sql.exec.LockInfo;
 import io.biplane.sql.exec.TxnOptions;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -245,73 +246,61 @@ public final class KvPort implements KvConnection {
         return pending.size();
     }
 
-    /**
-     * Fails everything outstanding with {@code error}; answers that still come are a bug from then
-     * on.
-     */
-    public void abandon(SqlError error) {
-        List<Promise<BatchReply>> waiting = new ArrayList<>(pending.values());
-        pending.clear();
-        observers.clear();
-        for (Promise<BatchReply> promise : waiting) {
-            promise.fail(error);
-        }
-    }
-
     /** What a reply other than {@link BatchReply.Ok} means to a SQL client. */
     public static SqlError errorOf(BatchReply reply) {
-        if (reply instanceof BatchReply.RefreshFailed) {
-            return retry(retryError("RETRY_SERIALIZABLE"));
+        return switch (reply) {
+            case BatchReply.RefreshFailed _ -> SqlError.restart(retryError("RETRY_SERIALIZABLE"));
+            case BatchReply.Uncertain(Timestamp at, var _) ->
+                SqlError.restart(
+                        "ReadWithinUncertaintyIntervalError: read encountered previous write with"
+                                + " future timestamp " + at + " within uncertainty interval");
+            case BatchReply.Unauthorized(String message) ->
+                SqlError.of(
+                        message.startsWith("operation not allowed")
+                                ? SqlState.CONNECTION_EXCEPTION
+                                : SqlState.INSUFFICIENT_PRIVILEGE,
+                        message);
+            case BatchReply.Unavailable(String reason) ->
+                SqlError.of(SqlState.UNCATEGORIZED, UNAVAILABLE + reason);
+            case BatchReply.BeforeGcThreshold(Timestamp readAt, Timestamp threshold) ->
+                SqlError.of(
+                        SqlState.UNCATEGORIZED,
+                        "batch timestamp " + readAt + GC_THRESHOLD + threshold);
+            case BatchReply.ClockUntrusted(String message) ->
+                SqlError.of(SqlState.UNCATEGORIZED, message);
+            case BatchReply.Ambiguous(String reason) ->
+                SqlError.of(
+                        SqlState.STATEMENT_COMPLETION_UNKNOWN, "result is ambiguous: " + reason);
+            case BatchReply.WriteTooOld(Key key, Timestamp at) ->
+                SqlError.restart("WriteTooOldError: write for key " + KeyPrinter.print(key)
+                        + " too old; must write at or above " + at);
+            case BatchReply.LockNotAvailable(Key key, boolean isTimeout) ->
+                SqlError.of(
+                        SqlState.LOCK_NOT_AVAILABLE,
+                        (isTimeout
+                                        ? "canceling statement due to lock timeout"
+                                        : "could not obtain lock")
+                                + " on row " + KeyPrinter.print(key));
+            case BatchReply.TxnAborted aborted -> SqlError.restart(abortedError(aborted));
+            case BatchReply.Rejected(String message) ->
+                SqlError.of(SqlState.UNCATEGORIZED, message);
+            case BatchReply.ConditionFailed(Key key, var _) ->
+                SqlError.restart("condition failed at " + key);
+            case BatchReply.Ok _,
+                    BatchReply.NotLeaseHolder _,
+                    BatchReply.RangeKeyMismatch _,
+                    BatchReply.Waiting _,
+                    BatchReply.DeadlineExceeded _ ->
+                throw new InvariantViolation("unexpected reply " + reply);
+        };
+    }
+
+    /** The responses of a batch that succeeded. Throws the {@link #errorOf} any other reply. */
+    public static List<KvResponse> responses(BatchReply reply) {
+        if (reply instanceof BatchReply.Ok ok) {
+            return ok.responses();
         }
-        if (reply instanceof BatchReply.Uncertain uncertain) {
-            return retry(
-                    "ReadWithinUncertaintyIntervalError: read encountered previous write with future timestamp "
-                            + uncertain.at() + " within uncertainty interval");
-        }
-        if (reply instanceof BatchReply.Unauthorized refused) {
-            boolean isNotServed = refused.message().startsWith("operation not allowed");
-            return SqlError.of(
-                    isNotServed ? SqlState.CONNECTION_EXCEPTION : SqlState.INSUFFICIENT_PRIVILEGE,
-                    refused.message());
-        }
-        if (reply instanceof BatchReply.Unavailable unavailable) {
-            return SqlError.of(SqlState.UNCATEGORIZED, UNAVAILABLE + unavailable.reason());
-        }
-        if (reply instanceof BatchReply.BeforeGcThreshold late) {
-            return SqlError.of(
-                    SqlState.UNCATEGORIZED,
-                    "batch timestamp " + late.readAt() + GC_THRESHOLD + late.threshold());
-        }
-        if (reply instanceof BatchReply.ClockUntrusted untrusted) {
-            return SqlError.of(SqlState.UNCATEGORIZED, untrusted.message());
-        }
-        if (reply instanceof BatchReply.Ambiguous ambiguous) {
-            return SqlError.of(
-                    SqlState.STATEMENT_COMPLETION_UNKNOWN,
-                    "result is ambiguous: " + ambiguous.reason());
-        }
-        if (reply instanceof BatchReply.WriteTooOld newer) {
-            return retry("WriteTooOldError: write for key " + KeyPrinter.print(newer.key())
-                    + " too old; must write at or above " + newer.at());
-        }
-        if (reply instanceof BatchReply.LockNotAvailable locked) {
-            return SqlError.of(
-                    SqlState.LOCK_NOT_AVAILABLE,
-                    (locked.isTimeout()
-                                    ? "canceling statement due to lock timeout"
-                                    : "could not obtain lock")
-                            + " on row " + KeyPrinter.print(locked.key()));
-        }
-        if (reply instanceof BatchReply.TxnAborted aborted) {
-            return retry(abortedError(aborted));
-        }
-        if (reply instanceof BatchReply.Rejected rejected) {
-            return SqlError.of(SqlState.UNCATEGORIZED, rejected.message());
-        }
-        if (reply instanceof BatchReply.ConditionFailed failed) {
-            return retry("condition failed at " + failed.key());
-        }
-        throw new io.biplane.base.invariant.InvariantViolation("unexpected reply " + reply);
+        throw errorOf(reply).toException();
     }
 
     /**
@@ -334,9 +323,5 @@ public final class KvPort implements KvConnection {
 
     static String abortedError(BatchReply.TxnAborted aborted) {
         return "TransactionAbortedError(" + aborted.reason() + ")";
-    }
-
-    private static SqlError retry(String cause) {
-        return SqlError.restart(cause);
     }
 }

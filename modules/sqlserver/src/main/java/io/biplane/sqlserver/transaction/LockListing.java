@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
-import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.LockState;
@@ -25,20 +25,17 @@ final class LockListing {
     private LockListing() {}
 
     static Promise<List<LockInfo>> of(KvPort port) {
-        return from(port, TenantKeys.span(port.tenant()), new ArrayList<>());
-    }
-
-    private static Promise<List<LockInfo>> from(KvPort port, Span span, List<LockInfo> found) {
-        return port.send(List.of(new KvRequest.QueryLocks(span))).flatMap(reply -> {
-            if (!(reply instanceof BatchReply.Ok ok)) {
-                return Promise.failed(KvPort.errorOf(reply));
-            }
-            KvResponse.Locks page = (KvResponse.Locks) ok.responses().get(0);
-            add(page, found);
-            return page.resume().isPresent()
-                    ? from(port, new Span(page.resume().get(), span.end()), found)
-                    : Promise.ready(found);
-        });
+        List<LockInfo> found = new ArrayList<>();
+        return Async.pages(
+                        TenantKeys.span(port.tenant()),
+                        span -> port.send(List.of(new KvRequest.QueryLocks(span)))
+                                .map(reply -> {
+                                    KvResponse.Locks page = (KvResponse.Locks)
+                                            KvPort.responses(reply).get(0);
+                                    add(page, found);
+                                    return page.resume().map(key -> new Span(key, span.end()));
+                                }))
+                .map(_ -> found);
     }
 
     private static void add(KvResponse.Locks page, List<LockInfo> found) {

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
@@ -627,24 +628,26 @@ final class OptimisticTransaction implements KvTransaction {
                 unleased.add(guard.getKey());
             }
         }
-        return firstBroken(wanted, unleased, 0);
+        return unleased.isEmpty() ? Promise.ready(Optional.empty()) : firstBroken(wanted, unleased);
     }
 
-    private Promise<Optional<Key>> firstBroken(
-            SortedMap<Key, Long> wanted, List<Key> keys, int index) {
-        if (index == keys.size()) {
-            return Promise.ready(Optional.empty());
-        }
-        Key key = keys.get(index);
-        return port.send(List.of(new KvRequest.Get(key))).flatMap(reply -> {
-            if (!(reply instanceof BatchReply.Ok ok)) {
-                return Promise.failed(KvPort.errorOf(reply));
-            }
-            Optional<byte[]> value = ((KvResponse.Value) ok.responses().get(0)).value();
-            boolean holds =
-                    value.isPresent() && DescriptorCodec.version(value.get()) == wanted.get(key);
-            return holds ? firstBroken(wanted, keys, index + 1) : Promise.ready(Optional.of(key));
-        });
+    private Promise<Optional<Key>> firstBroken(SortedMap<Key, Long> wanted, List<Key> keys) {
+        return Async.<Key, Optional<Key>>fold(
+                keys,
+                Optional.empty(),
+                (broken, key) -> broken.isPresent()
+                        ? Promise.ready(broken)
+                        : storedVersion(key)
+                                .map(stored -> stored.equals(Optional.of(wanted.get(key)))
+                                        ? broken
+                                        : Optional.of(key)));
+    }
+
+    private Promise<Optional<Long>> storedVersion(Key key) {
+        return port.send(List.of(new KvRequest.Get(key)))
+                .map(reply -> ((KvResponse.Value) KvPort.responses(reply).get(0))
+                        .value()
+                        .map(DescriptorCodec::version));
     }
 
     /**
@@ -701,19 +704,17 @@ final class OptimisticTransaction implements KvTransaction {
             port.committed(ok.at());
             return new CommitResult.Committed(ok.at());
         }
-        if (reply instanceof BatchReply.RefreshFailed) {
-            return new CommitResult.Conflict(KvPort.retryError("RETRY_SERIALIZABLE"));
-        }
-        if (reply instanceof BatchReply.DeadlineExceeded) {
-            return new CommitResult.Conflict(KvPort.retryError("RETRY_COMMIT_DEADLINE_EXCEEDED"));
-        }
-        if (reply instanceof BatchReply.ConditionFailed failed) {
-            return new CommitResult.KeyExists(failed.key());
-        }
-        if (reply instanceof BatchReply.TxnAborted aborted) {
-            return new CommitResult.Conflict(KvPort.abortedError(aborted));
-        }
-        throw new SqlException(KvPort.errorOf(reply));
+        return switch (reply) {
+            case BatchReply.RefreshFailed _ ->
+                new CommitResult.Conflict(KvPort.retryError("RETRY_SERIALIZABLE"));
+            case BatchReply.DeadlineExceeded _ ->
+                new CommitResult.Conflict(KvPort.retryError("RETRY_COMMIT_DEADLINE_EXCEEDED"));
+            case BatchReply.ConditionFailed(Key key, var _) -> new CommitResult.KeyExists(key);
+            case BatchReply.TxnAborted aborted ->
+                new CommitResult.Conflict(KvPort.abortedError(aborted));
+            // The compiler makes errorOf handle a new kind.
+            default -> throw new SqlException(KvPort.errorOf(reply));
+        };
     }
 
     @Override

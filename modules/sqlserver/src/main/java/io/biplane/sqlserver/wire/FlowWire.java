@@ -28,7 +28,6 @@ import io.biplane.sqlserver.flow.FlowProtocol.Setup;
 import io.biplane.sqlserver.flow.FlowProtocol.ToGateway;
 import io.biplane.sqlserver.flow.FlowProtocol.ToWorker;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Codecs of what the SQL servers of one virtual cluster say to each other. */
@@ -50,8 +49,7 @@ final class FlowWire {
                     103,
                     Pong.class,
                     (pong, out) -> out.varint(pong.from().value()).varint(pong.upNanos()),
-                    in -> new Pong(
-                            new NodeId(in.varint32()), in.atEnd() ? Long.MAX_VALUE : in.varint())),
+                    in -> new Pong(new NodeId(in.varint32()), in.varint())),
             WireCodec.of(
                     104,
                     Gossip.class,
@@ -76,9 +74,8 @@ final class FlowWire {
                 .varint(setup.tenant().value())
                 .clusterVersion(spec.plan().since())
                 .varBytes(spec.plan().bytes().array())
-                .varint(spec.spans().size());
-        spec.spans().forEach(span -> out.varKey(span.start()).varKey(span.end()));
-        out.timestamp(spec.leaf().readAt())
+                .list(spec.spans(), out::varSpan)
+                .timestamp(spec.leaf().readAt())
                 .timestamp(spec.leaf().uncertainTo())
                 .signedVarint(spec.nowMicros());
         ValueCodec.writeAll(out, List.of(spec.parameters()));
@@ -91,11 +88,7 @@ final class FlowWire {
         TenantId tenant = new TenantId(in.varint());
         ClusterVersion since = in.clusterVersion();
         EncodedPlan plan = new EncodedPlan(since, Bytes.wrap(in.varBytes()));
-        int count = in.count(2);
-        List<Span> spans = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            spans.add(new Span(in.varKey(), in.varKey()));
-        }
+        List<Span> spans = in.list(2, in::varSpan);
         LeafState leaf = new LeafState(in.timestamp(), in.timestamp());
         long nowMicros = in.signedVarint();
         Object[] parameters = ValueCodec.readAll(in).toArray();
@@ -108,10 +101,7 @@ final class FlowWire {
                 .varint(rows.flow())
                 .bool(rows.batch().endsStep())
                 .bool(rows.batch().isLast())
-                .varint(rows.batch().rows().size());
-        for (Object[] row : rows.batch().rows()) {
-            ValueCodec.writeAll(out, List.of(row));
-        }
+                .list(rows.batch().rows(), row -> ValueCodec.writeAll(out, List.of(row)));
     }
 
     private static Rows readRows(WireReader in) {
@@ -119,11 +109,7 @@ final class FlowWire {
         long flow = in.varint();
         boolean endsStep = in.bool();
         boolean isLast = in.bool();
-        int count = in.count(1);
-        List<Object[]> rows = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            rows.add(ValueCodec.readAll(in).toArray());
-        }
+        List<Object[]> rows = in.list(() -> ValueCodec.readAll(in).toArray());
         return new Rows(flow, new FlowBatch(rows, endsStep, isLast), worker);
     }
 }

@@ -12,7 +12,6 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.KindCodec;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,18 +26,16 @@ final class ResultCodec {
     private ResultCodec() {}
 
     static void write(ByteWriter out, StatementResult result) {
-        out.varint(result.columns().size());
-        for (ResultColumn column : result.columns()) {
+        out.list(result.columns(), column -> {
             KindCodec.write(out.text(column.name()), column.type().kind());
             out.varint(column.type().width()).varint(column.type().scale());
-        }
-        out.varint(result.rows().size());
-        for (Row row : result.rows()) {
+        });
+        out.list(result.rows(), row -> {
             out.varint(row.size());
             for (int i = 0; i < row.size(); i++) {
                 ValueCodec.write(out, row.value(i));
             }
-        }
+        });
         out.text(result.commandTag()).bool(result.error().isPresent());
         result.error().ifPresent(error -> ErrorCodec.write(out, error));
         for (long count : result.work().counts()) {
@@ -47,16 +44,9 @@ final class ResultCodec {
     }
 
     static StatementResult read(ByteReader in) {
-        int columnCount = in.count(COLUMN_BYTES_MIN);
-        List<ResultColumn> columns = new ArrayList<>(in.room(columnCount));
-        for (int i = 0; i < columnCount; i++) {
-            columns.add(new ResultColumn(in.text(), readType(in)));
-        }
-        int rowCount = in.count(1);
-        List<Row> rows = new ArrayList<>(in.room(rowCount));
-        for (int i = 0; i < rowCount; i++) {
-            rows.add(Row.of(ValueCodec.readAll(in).toArray()));
-        }
+        List<ResultColumn> columns =
+                in.list(COLUMN_BYTES_MIN, () -> new ResultColumn(in.text(), readType(in)));
+        List<Row> rows = in.list(() -> Row.of(ValueCodec.readAll(in).toArray()));
         String tag = in.text();
         Optional<SqlError> error = in.bool() ? Optional.of(ErrorCodec.read(in)) : Optional.empty();
         long[] counts = new WorkCounters().counts();

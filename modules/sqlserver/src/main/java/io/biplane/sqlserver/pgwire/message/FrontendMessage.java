@@ -11,11 +11,8 @@ public sealed interface FrontendMessage {
     /** Parts of extended queries: an error in one is followed by silence until the next Sync. */
     sealed interface Part extends FrontendMessage {}
 
-    /** Messages that stand for themselves. */
-    sealed interface Whole extends FrontendMessage {}
-
     /** A text of any number of statements. */
-    record Query(String sql) implements Whole {}
+    record Query(String sql) implements FrontendMessage {}
 
     /** @param parameterOids types of the first parameters, 0 for those to be inferred */
     record Parse(String name, String sql, List<Integer> parameterOids) implements Part {}
@@ -59,23 +56,23 @@ public sealed interface FrontendMessage {
     }
 
     /** The next bytes of a COPY, cut anywhere. */
-    record CopyData(byte[] bytes) implements Whole {}
+    record CopyData(byte[] bytes) implements FrontendMessage {}
 
-    enum CopyDone implements Whole {
+    enum CopyDone implements FrontendMessage {
         INSTANCE
     }
 
-    record CopyFail(String reason) implements Whole {}
+    record CopyFail(String reason) implements FrontendMessage {}
 
     /** An answer to a request for authentication: a password or a part of SASL. */
-    record Authentication(byte[] bytes) implements Whole {}
+    record Authentication(byte[] bytes) implements FrontendMessage {}
 
     /** The deprecated call of one function, which is refused. */
-    enum FunctionCall implements Whole {
+    enum FunctionCall implements FrontendMessage {
         INSTANCE
     }
 
-    enum Terminate implements Whole {
+    enum Terminate implements FrontendMessage {
         INSTANCE
     }
 }
