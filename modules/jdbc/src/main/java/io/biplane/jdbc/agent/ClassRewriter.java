@@ -4,7 +4,6 @@ import io.biplane.jdbc.agent.Replacements.Bridged;
 import io.biplane.jdbc.agent.Replacements.Inline;
 import io.biplane.jdbc.agent.Replacements.Replacement;
 import io.biplane.jdbc.hook.RandomHooks;
-import io.biplane.jdbc.hook.TimeHooks;
 import io.biplane.jdbc.hook.WaitHooks;
 
 import org.jspecify.annotations.Nullable;
@@ -33,10 +32,6 @@ final class ClassRewriter extends ClassVisitor {
     private static final Call ENTER_INITIALIZER =
             Call.of(RandomHooks.class, "enterInitializer", String.class);
     private static final Call EXIT_INITIALIZER = Call.of(RandomHooks.class, "exitInitializer");
-    private static final Call SESSION_TIME_ZONE = Call.of(TimeHooks.class, "sessionTimeZone");
-
-    /** Only here is the JVM's zone replaced: elsewhere it must agree with the JDK's own use. */
-    private static final String PGJDBC_STARTUP = "org/postgresql/core/v3/ConnectionFactoryImpl";
 
     private static final int GENERATED = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
 
@@ -181,9 +176,6 @@ final class ClassRewriter extends ClassVisitor {
                 inline.code().accept(mv);
             } else if (replacement instanceof Bridged bridged && !isSuperCall && canBridge(call)) {
                 bridge(call.asStatic(Type.getObjectType(owner)), bridged.body()).emit(mv);
-            } else if (className.equals(PGJDBC_STARTUP)
-                    && Replacements.isDefaultZone(owner, name)) {
-                SESSION_TIME_ZONE.emit(mv);
             } else {
                 call.emit(mv);
             }

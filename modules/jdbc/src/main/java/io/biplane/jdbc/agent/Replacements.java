@@ -76,7 +76,7 @@ public final class Replacements {
 
     /** Of the methods that are replaced without a hook of the same name. */
     private static final Set<String> OTHER_NAMES =
-            Set.of("<init>", "now", "invoke", "newInstance", "getDefault", "parseURL");
+            Set.of("<init>", "now", "invoke", "newInstance", "parseURL");
 
     private static final Map<String, String> SUBSTITUTE_NAMES = new HashMap<>();
 
@@ -124,12 +124,7 @@ public final class Replacements {
     /** Whether calls of a method are replaced, at least in some classes. */
     boolean replaces(String owner, String name, String descriptor) {
         return of(new Call(Opcodes.INVOKEVIRTUAL, owner, name, descriptor, false)) != null
-                || of(new Call(Opcodes.INVOKESTATIC, owner, name, descriptor, false)) != null
-                || isDefaultZone(owner, name);
-    }
-
-    static boolean isDefaultZone(String owner, String name) {
-        return owner.equals("java/util/TimeZone") && name.equals("getDefault");
+                || of(new Call(Opcodes.INVOKESTATIC, owner, name, descriptor, false)) != null;
     }
 
     private static boolean isDraw(String name) {

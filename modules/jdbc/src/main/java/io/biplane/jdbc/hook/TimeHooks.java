@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Clocks, and JVM-wide settings of time that would otherwise leak into a run. */
@@ -44,11 +43,6 @@ public final class TimeHooks {
     @Replaces(staticOf = InstantSource.class)
     public static InstantSource system() {
         return systemUTC();
-    }
-
-    /** The zone that pgjdbc sends when it connects. It is the same on any machine. */
-    public static TimeZone sessionTimeZone() {
-        return Turns.current() == null ? TimeZone.getDefault() : TimeZone.getTimeZone("UTC");
     }
 
     /** HikariCP sets this, and pgjdbc then connects on another thread. Each run has its own. */
