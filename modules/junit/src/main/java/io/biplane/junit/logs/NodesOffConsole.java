@@ -49,7 +49,7 @@ final class NodesOffConsole extends Filter<ILoggingEvent> {
     }
 
     /** With each run: consoles are of the user's configuration, which may be read anew. */
-    private static synchronized void install() {
+    static synchronized void install() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext loggers) {
             loggers.getLogger(Logger.ROOT_LOGGER_NAME)
                     .iteratorForAppenders()

@@ -32,6 +32,15 @@ public final class QuietLogs {
         };
     }
 
+    /** Sets up the calling thread's run again, after an application has reset Logback. */
+    public static void restore() {
+        if (NodeLogs.isLogback()) {
+            WarningsOnly.lower();
+            NodesOffConsole.install();
+            NodeLogs.ofThread().ifPresent(NodeLogs::listen);
+        }
+    }
+
     /** Does a run of clusters on this thread. */
     public static <T> T ofClusters(Supplier<T> run) {
         return NodeLogs.isLogback() ? NodesOffConsole.during(run) : run.get();

@@ -33,6 +33,10 @@ final class WarningsOnly {
 
     private static synchronized void begin() {
         runCount++;
+        lower();
+    }
+
+    static synchronized void lower() {
         for (String name : QuietLogs.SIMULATED) {
             Logger logger = (Logger) LoggerFactory.getLogger(name);
             if (logger.getLevel() == null) {

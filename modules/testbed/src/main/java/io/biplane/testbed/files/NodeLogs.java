@@ -70,10 +70,15 @@ public final class NodeLogs implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        listen();
+        OF_THREAD.set(this);
+    }
+
+    /** Attaches to Logback, if that is in use. A reset of its configuration detaches. */
+    public void listen() {
         if (isLogback()) {
             Appender.listen();
         }
-        OF_THREAD.set(this);
     }
 
     /**
