@@ -14,12 +14,12 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Only -Pthorough builds these. -->
-    <examples.skipped>(chaos-test|junit-.*|own-.*|outage-as-test).pom.xml</examples.skipped>
+    <examples.skipped>(chaos-test|junit-.*|own-.*|outage-as-test|spring-shop).pom.xml</examples.skipped>
   </properties>
 
   <dependencies>
     <!-- Installed for them, with all that it needs. -->
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-spring</artifactId></dependency>
     <!-- The parent of all imports it. -->
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-bom</artifactId><version>${project.version}</version><type>pom</type></dependency>
   </dependencies>
