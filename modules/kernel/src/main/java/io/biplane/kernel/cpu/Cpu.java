@@ -31,6 +31,8 @@ import java.util.TreeMap;
  * <p>A process may install a {@link Cores.Gate}. While the machine is overloaded, the tasks of
  * gated actors wait there, and get a core when no other task wants it.
  *
+ * <p>{@linkplain #background Background work} shares each core with the tasks, without events.
+ *
  * <p>Owner object of a machine's CPU state, hence more fields than usual.
  */
 public final class Cpu {
@@ -75,6 +77,9 @@ public final class Cpu {
      */
     private boolean booting;
 
+    /** From the boot of a process until its end. */
+    private boolean hasProcess;
+
     private final QueueTimes queueTimes = new QueueTimes();
 
     private final Saturation saturation = new Saturation();
@@ -101,6 +106,8 @@ public final class Cpu {
     private long chargedNanos;
     /** Time for which tasks occupied a core since the machine was made, at its speed then. */
     private long busyTotalNanos;
+
+    private final BackgroundWork background = new BackgroundWork();
 
     /**
      * A CPU with {@code cores} cores, at least 1.
@@ -148,6 +155,21 @@ public final class Cpu {
     /** How many run at once now: what all {@link HostFault.LostCores} leave, at least 1. */
     public int workingCores() {
         return capacity.cores();
+    }
+
+    /**
+     * Gives a share of each working core to work that is not simulated, while a process runs and is
+     * not paused. A task holds its core {@code 1 / (1 - share)} times as long, so the machine is
+     * overloaded when tasks want more than the rest. The work has no account, and no gate holds it.
+     *
+     * @param share at least 0, and below 1
+     */
+    public void background(double share) {
+        background.share(share, loop.nowNanos());
+    }
+
+    private void updateBackground() {
+        background.runsOn(hasProcess && !isPaused() ? workingCores() : 0, loop.nowNanos());
     }
 
     /** See {@link Cores#isOverloaded}. */
@@ -210,9 +232,10 @@ public final class Cpu {
     /**
      * Time for which tasks occupied a core since the machine was made, in nanoseconds; of all cores
      * together. A task, or a slice of a slowed one, counts whole as soon as it has begun.
+     * Background work is included.
      */
     public long busyTotalNanos() {
-        return busyTotalNanos;
+        return busyTotalNanos + background.busyNanos(loop.nowNanos());
     }
 
     /**
@@ -250,6 +273,7 @@ public final class Cpu {
             loop.trace().fault(loop.nowNanos(), faults.host(), "host.resume", "");
             resume();
         }
+        updateBackground();
     }
 
     /** Charges work to the running task. */
@@ -283,8 +307,13 @@ public final class Cpu {
 
     /** How long so much nominal work takes at the present speed. */
     public long scaled(long nanos) {
-        double factor = slowFactor();
+        double factor = stretch();
         return factor == 1 ? nanos : (long) (nanos * factor);
+    }
+
+    /** How many times its nominal time work holds a core. */
+    private double stretch() {
+        return slowFactor() * background.stretch();
     }
 
     /** How long the next slice of so much nominal work takes; never less than at full speed. */
@@ -322,11 +351,13 @@ public final class Cpu {
         TaskOwner owner = TaskOwner.of(task);
         running = task;
         runningAccount = owner == null ? null : owner.account;
-        if (runningAccount != null && owner.lane != Cores.Lane.DIRECT) {
-            runningAccount.addWait(queueTimes.queuedNanos());
-        }
+        CpuAccount waiter =
+                runningAccount != null && owner.lane != Cores.Lane.DIRECT ? runningAccount : null;
         loop.runTask(process, task);
         running = null;
+        if (waiter != null) {
+            waiter.addWait(queueTimes.queuedNanos() + background.partOf(scaled(chargedNanos)));
+        }
     }
 
     private boolean isTakenByGate(LoopProcess process, Runnable task, long sinceNanos, long cause) {
@@ -401,6 +432,8 @@ public final class Cpu {
      */
     public void boots() {
         booting = true;
+        hasProcess = true;
+        updateBackground();
     }
 
     /** The process has booted; the work it was charged keeps a core busy from now on. */
@@ -436,7 +469,7 @@ public final class Cpu {
         chargedNanos = 0;
         isRunningWanted = false;
         if (!process.isAlive()) {
-            busyTotalNanos += busyNanos;
+            busyTotalNanos += busyNanos - background.partOf(busyNanos);
             return;
         }
         if (busyNanos == 0) {
@@ -503,11 +536,11 @@ public final class Cpu {
 
         private void workOn(long workNanos) {
             long nanos = sliceNanos(workNanos);
-            workLeftNanos =
-                    nanos == scaled(workNanos) ? 0 : workNanos - (long) (nanos / slowFactor());
-            busyTotalNanos += nanos;
+            workLeftNanos = nanos == scaled(workNanos) ? 0 : workNanos - (long) (nanos / stretch());
+            long ownNanos = nanos - background.partOf(nanos);
+            busyTotalNanos += ownNanos;
             if (account != null) {
-                account.addBusy(nanos);
+                account.addBusy(ownNanos);
             }
             loop.at(loop.nowNanos() + nanos, this);
         }
@@ -633,6 +666,8 @@ public final class Cpu {
         isRunningWanted = false;
         pausedAtNanos = -1;
         plain = !modelled;
+        hasProcess = false;
+        updateBackground();
         faults.endAll(HostFault.Pause.class);
     }
 }

@@ -77,6 +77,23 @@ class CpuTest {
     }
 
     @Test
+    void when_backgroundWorkTakesAShare_then_tasksQueueBehindItAndTheCoresCountBoth() {
+        Host host = boot(HostSpec.defaults().cores(2).costs(new CostModel(1, 0, 0)));
+        host.cpu().background(0.6);
+        offer(host, 4);
+        simulation.runUntil(30 * MS);
+        assertThat(host.cpu().isOverloaded()).isTrue();
+        simulation.runUntil(1000 * MS);
+        assertThat(host.cpu().isOverloaded()).isFalse();
+        assertThat(arrivedAtMillis).containsExactly(26L, 26L, 51L, 51L);
+
+        // 60 % of two cores for a second, and four tasks. Nothing runs without a process.
+        host.kill();
+        simulation.runUntil(2000 * MS);
+        assertThat(host.cpu().busyTotalNanos()).isBetween(1239 * MS, 1241 * MS);
+    }
+
+    @Test
     void when_thereIsMoreWorkThanCores_then_itQueues() {
         Host host = boot(HostSpec.defaults().cores(2).costs(new CostModel(1, 0, 0)));
         offer(host, 6);
