@@ -15,6 +15,7 @@ import io.biplane.testbed.backup.RestoreCheck;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.replication.RestoreAudit;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -24,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -58,12 +61,15 @@ final class BackupVerbs {
         table.add(
                 AdminVerb.Backup.class,
                 (verb, firing) -> new Step(
-                                firing, verb.virtualCluster(), () -> backup(verb, firing))
+                                firing, verb.virtualCluster(), () -> backup(verb, firing), _ -> {})
                         .enqueue());
         table.add(
                 AdminVerb.Restore.class,
                 (verb, firing) -> new Step(
-                                firing, verb.virtualCluster(), () -> restore(verb, firing))
+                                firing,
+                                verb.virtualCluster(),
+                                () -> restore(verb, firing),
+                                movingClients(verb, firing))
                         .enqueue());
     }
 
@@ -116,6 +122,30 @@ final class BackupVerbs {
                                 firing.step().id(), verb.virtualCluster(), verb.collection()))));
     }
 
+    /** What follows a restore that has succeeded. */
+    private Consumer<Set<Long>> movingClients(AdminVerb.Restore verb, Firing firing) {
+        if (verb.loads().isEmpty()) {
+            return _ -> {};
+        }
+        RestoreAudit.Restore measured = world.streams()
+                .restores()
+                .begin(
+                        firing.step().group(),
+                        verb.virtualCluster(),
+                        verb.loads(),
+                        firing.progress().atNanos());
+        return earlierJobs -> {
+            if (world.loads().areOver()) {
+                return;
+            }
+            measured.succeeded(firing.progress().atNanos(), job -> !earlierJobs.contains(job));
+            verb.loads().stream()
+                    .map(world.loads()::load)
+                    .forEach(load ->
+                            world.loads().move(load, verb.virtualCluster(), verb.dnsTtlNanos()));
+        };
+    }
+
     private static String literal(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
@@ -133,7 +163,18 @@ final class BackupVerbs {
         private final Supplier<Optional<Attempt>> attempts;
         private final ArrayDeque<Step> queue;
 
-        Step(Firing firing, String virtualCluster, Supplier<Optional<Attempt>> attempts) {
+        /** Gets the ids of the jobs that had started before the successful attempt. */
+        private final Consumer<Set<Long>> onSuccess;
+
+        /** The jobs that had started before the latest attempt. */
+        private Set<Long> earlierJobs = new TreeSet<>();
+
+        Step(
+                Firing firing,
+                String virtualCluster,
+                Supplier<Optional<Attempt>> attempts,
+                Consumer<Set<Long>> onSuccess) {
+            this.onSuccess = onSuccess;
             this.firing = firing;
             this.cluster = world.clusters().of(virtualCluster);
             this.address = world.clusters().addressOf(virtualCluster);
@@ -157,20 +198,20 @@ final class BackupVerbs {
         }
 
         private void send(Attempt attempt) {
-            Set<Long> earlierJobs = world.jobs().started();
+            earlierJobs = world.jobs().started();
             cluster.runSql(address, attempt.sql(), result -> {
                 if (result.error()
                         .filter(error -> !AdminVerbs.isWanted(error, firing))
                         .isEmpty()) {
                     end(attempt, result.error());
                 } else {
-                    follow(attempt, earlierJobs, result.error().orElseThrow());
+                    follow(attempt, result.error().orElseThrow());
                 }
             });
         }
 
         /** @param failed the error of the statement */
-        private void follow(Attempt attempt, Set<Long> earlierJobs, SqlError failed) {
+        private void follow(Attempt attempt, SqlError failed) {
             String sql = "SELECT job_id, status, error FROM [SHOW JOBS] WHERE job_type = '"
                     + jobType + "'";
             waiting.forOperatorsNode(
@@ -217,6 +258,9 @@ final class BackupVerbs {
 
         private void end(Attempt attempt, Optional<SqlError> error) {
             attempt.checked().ifPresent(operation -> operation.end(error.isEmpty()));
+            if (error.isEmpty()) {
+                onSuccess.accept(earlierJobs);
+            }
             AdminVerbs.judge(error, firing);
             firing.progress().complete();
             queue.remove();

@@ -8,6 +8,8 @@ import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.observe.RunRecorder;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** Answers whether a state that a step waits for holds now. */
@@ -16,7 +18,13 @@ final class Conditions {
     private final TargetResolver targets;
     private final RunRecorder recorder;
 
-    Conditions(World world, TargetResolver targets, RunRecorder recorder) {
+    private final long zeroNanos;
+
+    /** By step. */
+    private final Map<String, MetricWatch> watches = new TreeMap<>();
+
+    Conditions(World world, TargetResolver targets, RunRecorder recorder, long zeroNanos) {
+        this.zeroNanos = zeroNanos;
         this.world = world;
         this.targets = targets;
         this.recorder = recorder;
@@ -34,6 +42,10 @@ final class Conditions {
 
     /** Whether a step's condition holds now. */
     boolean holds(String step, Condition condition) {
+        if (condition instanceof Condition.OfMetric measured) {
+            return watches.computeIfAbsent(step, _ -> new MetricWatch(measured, world, recorder))
+                    .holdsAt(world.simulation().nowNanos() - zeroNanos);
+        }
         if (condition instanceof Condition.Event event) {
             return recorder.countSinceZero(event.kind()) > 0;
         }

@@ -6,6 +6,7 @@ import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.budget.ClusterHealth;
 import io.biplane.runner.expect.LoadMeasures;
 import io.biplane.runner.expect.StreamMeasures;
+import io.biplane.runner.replication.Rehearsal;
 import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.language.bind.LiveNames;
@@ -175,14 +176,14 @@ public final class LiveRun implements AutoCloseable {
                 simulation(),
                 steps,
                 executor,
-                new Conditions(world, targets, recorder),
+                new Conditions(world, targets, recorder, zeroNanos),
                 observer,
                 zeroNanos);
     }
 
     /** Whether a state of nodes, versions or streams holds now. Events are not kept. */
     public boolean holds(Condition condition) {
-        return new Conditions(world, targets, recorder).holds("state", condition);
+        return new Conditions(world, targets, recorder, zeroNanos).holds("state", condition);
     }
 
     /** The machines that some targets mean now; none if no node has the role. */
@@ -200,8 +201,8 @@ public final class LiveRun implements AutoCloseable {
 
     /** The same for a stream. */
     public OptionalDouble measure(Metric.OfStream metric, Samples.Window window) {
-        return new StreamMeasures(world.streams().results(sinceZeroNanos()).courses())
-                .value(metric, window);
+        Rehearsal.Results results = world.streams().results(sinceZeroNanos());
+        return new StreamMeasures(results.courses(), results.restores()).value(metric, window);
     }
 
     /** When the loads and the timeline began, in simulation time. */

@@ -163,7 +163,7 @@ public final class LoadChecks {
      */
     public static Finding withFailovers(
             Scenario scenario, Check check, Finding found, Outcome inTheRun) {
-        if (scenario.streams().isEmpty()
+        if (!scenario.mayMoveClients()
                 || check.kind() != Check.Kind.NO_LOST_WRITES
                 || check.isDefault()
                 || found.outcome() == Outcome.BROKEN) {

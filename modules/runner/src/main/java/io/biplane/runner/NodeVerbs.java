@@ -64,6 +64,13 @@ final class NodeVerbs {
         table.add(ProcessVerb.MoveNode.class, this::moveNode);
         table.add(ProcessVerb.UpgradeBinary.class, this::upgrade);
         table.add(ProcessVerb.Rollback.class, this::rollback);
+        table.add(
+                ProcessVerb.Rollout.class,
+                (verb, firing) -> new Rollout(
+                                verb,
+                                firing,
+                                new Rollout.Surroundings(world, waiting, guard, startJudge, isOver))
+                        .begin());
         table.add(ProcessVerb.Kill.class, this::kill);
         table.add(ProcessVerb.PowerOff.class, this::powerOff);
         table.add(ProcessVerb.Wipe.class, this::wipe);

@@ -57,7 +57,15 @@ final class StreamVerbs {
         /** The loads whose clients this step holds. */
         private List<Load> held = List.of();
 
+        /** Of the name that the clients connect to; empty if they move at once. */
+        private final Optional<Long> dnsTtlNanos;
+
+        private final long firedAtNanos = world.simulation().nowNanos();
+
         Step(StreamVerb verb, Firing firing) {
+            this.dnsTtlNanos = verb instanceof StreamVerb.Failover failover
+                    ? failover.dnsTtlNanos()
+                    : Optional.empty();
             this.stream = verb.stream();
             this.firing = firing;
         }
@@ -127,11 +135,13 @@ final class StreamVerbs {
         }
 
         private void serve(Leg leg) {
-
             Runnable move = () -> {
-                world.loads()
-                        .servedBy(leg.from())
-                        .forEach(load -> world.loads().move(load, leg.to()));
+                List<Load> moved = world.loads().servedBy(leg.from());
+                leg.onClientsSwitched(
+                        moved.stream().map(load -> load.config().name()).toList(),
+                        firedAtNanos,
+                        world.simulation().nowNanos());
+                moved.forEach(load -> world.loads().move(load, leg.to(), dnsTtlNanos));
                 end(Optional.empty());
             };
             run(

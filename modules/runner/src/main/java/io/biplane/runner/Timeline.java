@@ -90,6 +90,9 @@ final class Timeline {
         /** What is true if it never completes; empty when its own end is all it waits for. */
         Otherwise otherwise = new Otherwise(StepOutcome.Ending.CUT_OFF, "");
 
+        /** Its line in the summary; empty for none. */
+        String remark = "";
+
         StepState(TimelineStep step) {
             this.step = step;
         }
@@ -249,6 +252,14 @@ final class Timeline {
             }
         }
         return all;
+    }
+
+    /** The steps' lines in the summary, in file order. */
+    List<String> remarks() {
+        return steps.stream()
+                .map(state -> state.remark)
+                .filter(remark -> !remark.isEmpty())
+                .toList();
     }
 
     /** Steps that never fired or did not go on, with what they waited for. */
@@ -453,6 +464,11 @@ final class Timeline {
         @Override
         public void note(String text) {
             Timeline.this.note(text);
+        }
+
+        @Override
+        public void remark(String text) {
+            state.remark = text;
         }
 
         @Override

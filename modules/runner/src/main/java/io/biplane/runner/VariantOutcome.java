@@ -132,13 +132,13 @@ final class VariantOutcome {
             Rehearsal.Results streams,
             StartRefusals refusals) {
         StreamMeasures streamMeasures() {
-            return new StreamMeasures(streams.courses());
+            return new StreamMeasures(streams.courses(), streams.restores());
         }
     }
 
     VariantResult result(Seen seen, boolean interrupted) {
         List<CheckResult> checks = new ArrayList<>();
-        Set<String> remarks = new LinkedHashSet<>();
+        Set<String> remarks = new LinkedHashSet<>(timeline.remarks());
         for (Check check : scenario.expectations().always()) {
             CheckResult found = check(seen, check, interrupted);
             if (!check.isDefault() || found.outcome() != Outcome.UNKNOWN) {
@@ -273,6 +273,7 @@ final class VariantOutcome {
                 recorder.changesSeen(down, ChangeKinds.OF_FAULTS, markNanos, endNanos),
                 byWord(seen.world().simulation().buggified()),
                 seen.streams().courses(),
+                seen.streams().restores(),
                 past);
     }
 

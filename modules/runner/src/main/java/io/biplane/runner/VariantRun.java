@@ -320,7 +320,7 @@ final class VariantRun implements AutoCloseable {
                 simulation(),
                 scenario.timeline(),
                 executor,
-                new Conditions(world, targets, recorder),
+                new Conditions(world, targets, recorder, zero),
                 new StepWatch(observer, messages),
                 zero);
         // First, so that a window is judged before a fault that is due at its end.

@@ -83,6 +83,9 @@ final class VerbExecutor {
         /** Something that a reader of the timeline should know. */
         void note(String text);
 
+        /** Sets the step's line in the summary. It does not affect the verdict. */
+        void remark(String text);
+
         /** One of its demands was met or not. */
         void check(Outcome outcome, String name, String detail);
 

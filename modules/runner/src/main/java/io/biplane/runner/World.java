@@ -144,7 +144,12 @@ final class World {
         simulation.network().retransmitAfter(links.rtoMinNanos());
         this.clusters = SimClusters.create(simulation, Translation.clusters(scenario));
         for (int i = 0; i < scenario.clusters().size(); i++) {
-            addSpare(scenario.clusters().get(i), clusters.all().get(i));
+            ClusterSpec spec = scenario.clusters().get(i);
+            addSpare(spec, clusters.all().get(i));
+            clusters.all()
+                    .get(i)
+                    .machines()
+                    .forEach(node -> node.host().cpu().background(spec.backgroundCpu()));
         }
         links.betweenClusters()
                 .ifPresent(latency ->

@@ -194,7 +194,12 @@ class GoldenRunsCoverageTest {
                 others(Condition.class, Condition.Node.class),
                 (word, file) -> fires.test(file)
                         && file.scenarioText()
-                                .contains(word.equals("of_stream") ? "when: dr." : word + "("));
+                                .contains(
+                                        switch (word) {
+                                            case "of_stream" -> "when: dr.";
+                                            case "of_metric" -> "when: kv.";
+                                            default -> word + "(";
+                                        }));
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *     backup
  * @param tables ids in the backup
  */
-record RestorePlan(
+public record RestorePlan(
         String uri,
         String folder,
         Timestamp time,
@@ -77,7 +77,7 @@ record RestorePlan(
         return owner.isSystem() ? stored : stored.into(owner);
     }
 
-    private static RestorePlan of(JobRecord job) {
+    public static RestorePlan of(JobRecord job) {
         ByteReader in = new ByteReader(job.spec().payload());
         in.version(FORMAT);
         return new RestorePlan(

@@ -120,11 +120,10 @@ public final class ShortSummary {
             StreamWords.headline(variant)
                     .filter(any -> result.variants().size() > 1)
                     .map(Stream::of)
-                    .orElseGet(() -> variant.course().streams().stream()
-                            .flatMap(stream -> StreamWords.of(stream).stream()))
+                    .orElseGet(() -> StreamWords.of(variant).stream())
                     .forEach(text -> entries.add(entry(prefix(variant) + text)));
         }
-        return new Screen.Block("REPLICATION", List.of(), entries, 4);
+        return new Screen.Block(StreamWords.title(result.variants()), List.of(), entries, 4);
     }
 
     private Screen.Block clients() {

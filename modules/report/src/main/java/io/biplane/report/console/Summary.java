@@ -136,12 +136,10 @@ public final class Summary {
     }
 
     private void streams(VariantResult variant) {
-        if (!variant.course().streams().isEmpty()) {
-            block("REPLICATION");
-            variant.course()
-                    .streams()
-                    .forEach(stream -> StreamWords.of(stream)
-                            .forEach(text -> line("    " + style.plain(text))));
+        List<String> paragraphs = StreamWords.of(variant);
+        if (!paragraphs.isEmpty()) {
+            block(StreamWords.title(List.of(variant)));
+            paragraphs.forEach(text -> line("    " + style.plain(text)));
         }
     }
 

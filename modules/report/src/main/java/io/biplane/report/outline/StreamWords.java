@@ -1,6 +1,7 @@
 package io.biplane.report.outline;
 
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.RestoreCourse;
 import io.biplane.testbed.result.StreamCourse;
 
 import org.jspecify.annotations.NullMarked;
@@ -9,8 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Says in sentences how a stream lagged, what its failovers lost, and how long clients waited. */
+/**
+ * Says in sentences how a stream lagged, what failovers and restores lost, and how long clients
+ * waited.
+ */
 @NullMarked
 public final class StreamWords {
     private StreamWords() {}
@@ -25,28 +30,57 @@ public final class StreamWords {
                                     + ": " + end.reason() + ".")
                             .orElse(""));
             leg.failover()
-                    .ifPresent(failover ->
-                            paragraphs.add(stream.name() + ": " + failover(leg, failover)));
+                    .ifPresent(failover -> paragraphs.add(stream.name() + ": "
+                            + failover(
+                                    leg.isFailback() ? "failback" : "failover",
+                                    leg.to(),
+                                    failover)));
         }
         return paragraphs.isEmpty()
                 ? List.of(stream.name() + ": the stream was never created.")
                 : paragraphs;
     }
 
-    /** For the headline: the first failover of a variant, if it was complete. */
+    /** What a restore lost, and how long clients waited. */
+    public static String of(RestoreCourse restore) {
+        return restore.step() + ": " + failover("restore", restore.to(), restore.failover());
+    }
+
+    /** The paragraphs of all streams and restores of a variant. */
+    public static List<String> of(VariantResult variant) {
+        return Stream.concat(
+                        variant.course().streams().stream().flatMap(stream -> of(stream).stream()),
+                        variant.course().restores().stream().map(StreamWords::of))
+                .toList();
+    }
+
+    /** The title above those paragraphs in the console. */
+    public static String title(List<VariantResult> variants) {
+        return variants.stream().allMatch(variant -> variant.course().restores().isEmpty())
+                ? "REPLICATION"
+                : "RECOVERY";
+    }
+
+    /** For the headline: the first failover of a variant, else its first restore, if complete. */
     public static Optional<String> headline(VariantResult variant) {
         return variant.course().streams().stream()
                 .flatMap(stream -> stream.failovers().stream())
                 .findFirst()
-                .flatMap(failover -> failover.completion()
-                        .map(done ->
-                                "The failover lost " + writes(done.lostWrites().size())
-                                        + failover.outage()
-                                                .map(outage -> ", and clients waited "
-                                                        + (outage.isOver() ? "" : "more than ")
-                                                        + Durations.rounded(outage.nanos()))
-                                                .orElse("")
-                                        + "."));
+                .flatMap(failover -> headline("failover", failover))
+                .or(() -> variant.course().restores().stream()
+                        .findFirst()
+                        .flatMap(restore -> headline("restore", restore.failover())));
+    }
+
+    private static Optional<String> headline(String kind, StreamCourse.Failover failover) {
+        return failover.completion()
+                .map(done -> "The " + kind + " lost " + writes(done.lostWrites().size())
+                        + failover.outage()
+                                .map(outage -> ", and clients waited "
+                                        + (outage.isOver() ? "" : "more than ")
+                                        + Durations.rounded(outage.nanos()))
+                                .orElse("")
+                        + ".");
     }
 
     private static String lag(StreamCourse.Leg leg) {
@@ -59,15 +93,32 @@ public final class StreamWords {
                 + Durations.seconds(lags.getMax()) + " behind " + leg.from() + ".";
     }
 
-    private static String failover(StreamCourse.Leg leg, StreamCourse.Failover failover) {
-        String subject = "the " + (leg.isFailback() ? "failback" : "failover") + " at "
-                + Durations.seconds(failover.requestedAtNanos());
+    private static String failover(String kind, String to, StreamCourse.Failover failover) {
+        String subject = "the " + kind + " at " + Durations.seconds(failover.requestedAtNanos());
         return subject
                 + failover.completion()
                         .map(done -> " kept the data as of "
                                 + Durations.seconds(failover.timeNanos()) + ". " + loss(done))
                         .orElse(" did not finish.")
-                + failover.outage().map(outage -> " " + waiting(leg, outage)).orElse("");
+                + failover.outage().map(outage -> " " + waiting(to, outage)).orElse("")
+                + failover.rtoParts().map(parts -> " " + parts(kind, parts)).orElse("")
+                + failover.handover()
+                        .filter(handover -> handover.stragglers() > 0)
+                        .map(handover -> " The old primary still answered "
+                                + handover.stragglers()
+                                + (handover.stragglers() == 1 ? " client" : " clients")
+                                + " that never moved.")
+                        .orElse("");
+    }
+
+    /** A restore's destination serves before the restore begins. */
+    private static String parts(String kind, StreamCourse.RtoParts parts) {
+        return "Of that, detection took " + Durations.seconds(parts.detectionNanos()) + ", the "
+                + kind + " " + Durations.seconds(parts.failoverNanos())
+                + (kind.equals("restore")
+                        ? ""
+                        : ", the start of service " + Durations.seconds(parts.serviceNanos()))
+                + " and redirection " + Durations.seconds(parts.redirectionNanos()) + ".";
     }
 
     private static String loss(StreamCourse.Completion done) {
@@ -77,10 +128,10 @@ public final class StreamWords {
                         + ", those of the last " + Durations.rounded(done.rpoNanos()) + " (RPO).";
     }
 
-    private static String waiting(StreamCourse.Leg leg, StreamCourse.Outage outage) {
+    private static String waiting(String to, StreamCourse.Outage outage) {
         return outage.isOver()
-                ? "Clients waited " + Durations.rounded(outage.nanos()) + " (RTO), until "
-                        + leg.to() + " answered at " + Durations.seconds(outage.untilNanos()) + "."
+                ? "Clients waited " + Durations.rounded(outage.nanos()) + " (RTO), until " + to
+                        + " answered at " + Durations.seconds(outage.untilNanos()) + "."
                 : "Clients had no answer from " + Durations.seconds(outage.fromNanos()) + " on.";
     }
 

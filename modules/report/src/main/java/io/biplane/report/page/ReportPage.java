@@ -11,6 +11,7 @@ import io.biplane.report.svg.Svg;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.RestoreCourse;
 import io.biplane.testbed.result.StreamCourse;
 
 import java.util.List;
@@ -55,7 +56,7 @@ final class ReportPage {
 
     private void latency() {
         List<VariantResult> variants = result.variants();
-        if (!result.header().first().streams().isEmpty()) {
+        if (result.header().first().mayMoveClients()) {
             html.heading("latency", "Latency");
         }
         if (!variants.isEmpty()) {
@@ -81,6 +82,16 @@ final class ReportPage {
                 html.fittedChart(
                         TimeAxis.of(result.variants()),
                         axis -> LagPicture.draw(variant, stream, axis));
+            }
+        }
+        if (result.variants().stream().anyMatch(one -> !one.course().restores().isEmpty())) {
+            html.heading("restores", "Restores");
+        }
+        for (VariantResult variant : result.variants()) {
+            String label = variant.variant().label();
+            for (RestoreCourse restore : variant.course().restores()) {
+                String text = StreamWords.of(restore) + (label.isEmpty() ? "" : " (" + label + ")");
+                html.element("p", "", text).raw("\n");
             }
         }
     }

@@ -16,6 +16,7 @@ import io.biplane.testbed.result.MachineUse;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.result.Phase;
+import io.biplane.testbed.result.RestoreCourse;
 import io.biplane.testbed.result.Series;
 import io.biplane.testbed.result.StreamCourse;
 import io.biplane.testbed.result.Tick;
@@ -338,6 +339,7 @@ public record VariantResult(
      * @param buggified how often each point of {@code buggify} that was active has fired, by its
      *     word
      * @param streams one for each replication stream, in file order
+     * @param restores those that move clients, in the order in which they began
      * @param past what of the run no search counts as tried
      */
     public record Course(
@@ -348,6 +350,7 @@ public record VariantResult(
             ChangesSeen changes,
             Map<String, Long> buggified,
             List<StreamCourse> streams,
+            List<RestoreCourse> restores,
             Past past) {
         /** Of a run in which nothing happened. */
         public static final Course NONE = new Course(
@@ -361,6 +364,7 @@ public record VariantResult(
         public Course {
             faults = List.copyOf(faults);
             streams = List.copyOf(streams);
+            restores = List.copyOf(restores);
             lanes = List.copyOf(lanes);
             series = List.copyOf(series);
             uses = List.copyOf(uses);
@@ -375,7 +379,7 @@ public record VariantResult(
                 List<MachineUse> uses,
                 ChangesSeen changes,
                 Map<String, Long> buggified) {
-            this(faults, lanes, series, uses, changes, buggified, List.of(), Past.NONE);
+            this(faults, lanes, series, uses, changes, buggified, List.of(), List.of(), Past.NONE);
         }
     }
 

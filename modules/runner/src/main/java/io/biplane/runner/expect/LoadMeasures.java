@@ -103,7 +103,7 @@ public final class LoadMeasures {
     }
 
     /** A metric of what is summed up in {@code total}, for the same window. */
-    static OptionalDouble value(
+    public static OptionalDouble value(
             LoadSpec load,
             LoadMetric metric,
             OperationTotal total,

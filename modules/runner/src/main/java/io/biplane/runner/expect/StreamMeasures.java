@@ -5,6 +5,7 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.StreamMetric;
 import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.result.RestoreCourse;
 import io.biplane.testbed.result.StreamCourse;
 import io.biplane.testbed.result.StreamCourse.Failover;
 import io.biplane.testbed.verdict.Finding;
@@ -16,15 +17,22 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** The values of the streams' metrics. */
+/** The values of the metrics of streams, and of restores that move clients. */
 @NullMarked
-public record StreamMeasures(List<StreamCourse> courses) {
+public record StreamMeasures(List<StreamCourse> courses, List<RestoreCourse> restores) {
 
-    /** Every metric of every stream, over the whole run. */
+    /** Every metric of every stream and restore, over the whole run. */
     public List<Measure> ofRun(long endNanos) {
-        return courses.stream()
+        Stream<Metric.OfStream> ofStreams = courses.stream()
                 .flatMap(course -> Stream.of(StreamMetric.values())
-                        .map(metric -> new Metric.OfStream(course.name(), metric)))
+                        .map(metric -> new Metric.OfStream(course.name(), metric)));
+        Stream<Metric.OfStream> ofRestores = restores.stream()
+                .map(RestoreCourse::step)
+                .distinct()
+                .flatMap(step -> Stream.of(StreamMetric.values())
+                        .filter(metric -> metric != StreamMetric.LAG)
+                        .map(metric -> new Metric.OfStream(step, metric)));
+        return Stream.concat(ofStreams, ofRestores)
                 .map(metric -> new Measure(
                         metric.text(),
                         metric.unit(),
@@ -59,7 +67,7 @@ public record StreamMeasures(List<StreamCourse> courses) {
     /** Why a value is only a lower limit. */
     Optional<String> doubt(Metric.OfStream metric, Samples.Window window) {
         List<Failover> all = failovers(metric, window).toList();
-        Optional<String> unfinished = Optional.of("a failover did not finish")
+        Optional<String> unfinished = Optional.of("a " + kind(metric) + " did not finish")
                 .filter(_ -> all.stream().anyMatch(one -> one.completion().isEmpty()));
         return switch (metric.metric()) {
             case LAG -> Optional.empty();
@@ -75,29 +83,45 @@ public record StreamMeasures(List<StreamCourse> courses) {
         };
     }
 
-    static String whyUnmeasured(Metric.OfStream metric) {
+    private String kind(Metric.OfStream metric) {
+        return courses.stream().anyMatch(course -> course.name().equals(metric.stream()))
+                ? "failover"
+                : "restore";
+    }
+
+    String whyUnmeasured(Metric.OfStream metric) {
         return switch (metric.metric()) {
             case LAG -> "no replicated time";
-            case RPO, LOST_WRITES -> "no complete failover";
-            case RTO -> "no failover that clients waited for";
+            case RPO, LOST_WRITES -> "no complete " + kind(metric);
+            case RTO -> "no " + kind(metric) + " that clients waited for";
         };
     }
 
     /**
-     * The finding of {@code no_lost_writes} if a failover has lost writes of a load. The final
-     * reads alone do not show those that the clients overwrote later.
+     * The finding of {@code no_lost_writes} if a failover or restore has lost writes of a load. The
+     * final reads alone do not show those that the clients overwrote later.
      */
     public Optional<Finding> lostWrites(String load, List<HistoryEvent> history) {
-        for (StreamCourse.Completion failover : courses.stream()
-                .flatMap(course -> course.failovers().stream())
-                .flatMap(one -> one.completion().stream())
-                .toList()) {
+        return lostWrites(
+                        "failover",
+                        courses.stream().flatMap(course -> course.failovers().stream()),
+                        load,
+                        history)
+                .or(() -> lostWrites(
+                        "restore", restores.stream().map(RestoreCourse::failover), load, history));
+    }
+
+    private static Optional<Finding> lostWrites(
+            String kind, Stream<Failover> failovers, String load, List<HistoryEvent> history) {
+        for (StreamCourse.Completion failover :
+                failovers.flatMap(one -> one.completion().stream()).toList()) {
             List<StreamCourse.LostWrite> lost = failover.lostWrites().stream()
                     .filter(write -> write.load().equals(load))
                     .toList();
             if (!lost.isEmpty()) {
                 return Optional.of(Finding.broken(
-                                "a failover lost " + lost.size() + " of the acknowledged writes",
+                                "a " + kind + " lost " + lost.size()
+                                        + " of the acknowledged writes",
                                 failover.atNanos())
                         .shownBy(List.of(history.get(lost.get(0).line() - 1))));
             }
@@ -112,8 +136,11 @@ public record StreamMeasures(List<StreamCourse> courses) {
     }
 
     private Stream<Failover> failovers(Metric.OfStream metric, Samples.Window window) {
-        return legs(metric)
-                .flatMap(leg -> leg.failover().stream())
+        return Stream.concat(
+                        legs(metric).flatMap(leg -> leg.failover().stream()),
+                        restores.stream()
+                                .filter(restore -> restore.step().equals(metric.stream()))
+                                .map(RestoreCourse::failover))
                 .filter(failover -> window.fromNanos() <= failover.requestedAtNanos()
                         && failover.requestedAtNanos() <= window.untilNanos());
     }

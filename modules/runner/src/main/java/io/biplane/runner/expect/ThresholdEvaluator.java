@@ -305,10 +305,10 @@ public final class ThresholdEvaluator {
         return scope instanceof Scope.Before ? IN_WARM_UP : "its step left no time to measure";
     }
 
-    private static String whyUnmeasured(Threshold threshold, Samples.Window window) {
+    private String whyUnmeasured(Threshold threshold, Samples.Window window) {
         if (window.fromNanos() < window.untilNanos()) {
             return threshold.metric() instanceof Metric.OfStream metric
-                    ? StreamMeasures.whyUnmeasured(metric)
+                    ? streams.whyUnmeasured(metric)
                     : threshold.metric() instanceof Metric.RangesWithoutQuorum
                             ? "no sample falls into this time; one is taken each second"
                             : "no operations";

@@ -14,8 +14,10 @@ import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.replication.ClientLedger;
+import io.biplane.testbed.replication.RestoreAudit;
 import io.biplane.testbed.replication.StreamAudit;
 import io.biplane.testbed.replication.StreamWatch;
+import io.biplane.testbed.result.RestoreCourse;
 import io.biplane.testbed.result.StreamCourse;
 import io.biplane.testbed.verdict.Finding;
 
@@ -30,7 +32,7 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The streams of one run. */
+/** The streams of one run, and its restores that move clients. */
 public final class Rehearsal {
     private final Scenario scenario;
     private final SimClusters clusters;
@@ -39,6 +41,7 @@ public final class Rehearsal {
     private final StreamSql sql;
     private final Operator operator;
     private final Optional<ClientLedger> ledger;
+    private final RestoreAudit restores;
 
     /** By stream, the finding of a {@code CREATE} that was refused. */
     private final Map<String, Finding> refusals = new TreeMap<>();
@@ -55,7 +58,8 @@ public final class Rehearsal {
      *
      * @param standbyEqual the finding of that check
      */
-    public record Results(List<StreamCourse> courses, Finding standbyEqual) {}
+    public record Results(
+            List<StreamCourse> courses, List<RestoreCourse> restores, Finding standbyEqual) {}
 
     /** @param gatewayOf the node of a client's session, by the client's name */
     public Rehearsal(
@@ -69,9 +73,10 @@ public final class Rehearsal {
         this.watch = new StreamWatch(clusters, simulation);
         this.sql = new StreamSql(clusters);
         this.operator = new Operator(simulation);
-        this.ledger = scenario.streams().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new ClientLedger(simulation, gatewayOf));
+        this.restores = new RestoreAudit(clusters);
+        this.ledger = scenario.mayMoveClients()
+                ? Optional.of(new ClientLedger(simulation, gatewayOf))
+                : Optional.empty();
     }
 
     /** The listener that the loads have to call: {@code other}, and what the measures need. */
@@ -148,6 +153,10 @@ public final class Rehearsal {
         return watch;
     }
 
+    public RestoreAudit restores() {
+        return restores;
+    }
+
     public StreamSql sql() {
         return sql;
     }
@@ -194,6 +203,9 @@ public final class Rehearsal {
         }
         return new Results(
                 courses,
+                ledger.map(operations ->
+                                restores.courses(operations, timestamp(0).wallNanos()))
+                        .orElse(List.of()),
                 Finding.worst(findings)
                         .orElseGet(() -> Finding.held(findings.stream()
                                 .map(Finding::detail)

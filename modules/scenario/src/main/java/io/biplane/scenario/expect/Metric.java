@@ -19,7 +19,27 @@ public sealed interface Metric {
         /** Operations per second. */
         RATE,
         /** 0 to 100. */
-        PERCENT
+        PERCENT;
+
+        /** For messages: {@code a duration}. */
+        public String words() {
+            return switch (this) {
+                case DURATION -> "a duration";
+                case COUNT -> "a count";
+                case RATE -> "a rate";
+                case PERCENT -> "a percentage";
+            };
+        }
+
+        /** A bound in this unit, for messages. */
+        public String example() {
+            return switch (this) {
+                case DURATION -> "< 400ms";
+                case COUNT -> "0 or < 10";
+                case RATE -> "at least 450/s";
+                case PERCENT -> "at least 99%";
+            };
+        }
     }
 
     /**
@@ -40,7 +60,7 @@ public sealed interface Metric {
         }
     }
 
-    /** Of one replication stream: {@code dr.rpo}. */
+    /** Of one replication stream, or of a restore step that moves clients: {@code dr.rpo}. */
     record OfStream(String stream, StreamMetric metric) implements Metric {
         @Override
         public String text() {

@@ -2,7 +2,7 @@
  * What a scenario expects of its run: checks that always hold, things that must have happened, and
  * thresholds over metrics.
  *
- * <p>Entry type: {@link io.biplane.scenario.expect.Expectations}. A
+ * <p>Entry type: {@code Expectations} in package {@code model}. A
  * {@link io.biplane.scenario.expect.Threshold} is metric × scope × bound: {@code during drain: {
  * kv.p99: < 400ms }}. Windows are virtual time from scenario zero.
  *

@@ -153,7 +153,7 @@ final class ActBinder {
     private Optional<Condition> condition(String state, SourcePosition position) {
         try {
             Condition condition = steps.condition(state);
-            if (condition instanceof Condition.Staged) {
+            if (condition instanceof Condition.Staged || condition instanceof Condition.OfMetric) {
                 report(position, "a lesson cannot wait for " + state, "use it in the timeline");
             } else if (condition instanceof Condition.Finalized finalized
                     && finalized.version().isEmpty()) {

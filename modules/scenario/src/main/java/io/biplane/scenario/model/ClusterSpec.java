@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param secure whether clients use TLS and prove themselves by SCRAM-SHA-256, as they do unless a
  *     cluster is started insecure
  * @param cores of each machine
+ * @param backgroundCpu the share of each core that background load takes; from 0 to below 1
  * @param storage copies of the data and where a node keeps them
  * @param position of the cluster's name
  */
@@ -36,6 +37,7 @@ public record ClusterSpec(
         List<SettingSpec> settings,
         boolean secure,
         int cores,
+        double backgroundCpu,
         StorageSpec storage,
         SourcePosition position) {
     public ClusterSpec {

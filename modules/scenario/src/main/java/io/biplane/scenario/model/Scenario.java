@@ -1,6 +1,5 @@
 package io.biplane.scenario.model;
 
-import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -51,6 +50,11 @@ public record Scenario(
         public Omitted {
             steps = List.copyOf(steps);
         }
+    }
+
+    /** Whether a failover or a restore may move clients, and lose their writes. */
+    public boolean mayMoveClients() {
+        return !streams.isEmpty() || timeline.stream().anyMatch(TimelineStep::isRestoreWithClients);
     }
 
     /** Its name: the file's, without folder and extension. */

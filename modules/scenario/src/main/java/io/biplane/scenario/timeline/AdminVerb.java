@@ -236,8 +236,18 @@ public sealed interface AdminVerb extends Verb {
         }
     }
 
-    /** {@code restore}: {@code RESTORE FROM LATEST IN}, into an empty virtual cluster. */
-    record Restore(String virtualCluster, String collection, Optional<Refusal> refusal)
+    /**
+     * {@code restore}: {@code RESTORE FROM LATEST IN}, into an empty virtual cluster.
+     *
+     * @param loads whose clients move there afterwards
+     * @param dnsTtlNanos of the name that the clients connect to; empty if they move at once
+     */
+    record Restore(
+            String virtualCluster,
+            String collection,
+            List<String> loads,
+            Optional<Long> dnsTtlNanos,
+            Optional<Refusal> refusal)
             implements AdminVerb {
         public static final VerbFacts FACTS =
                 new VerbFacts("restore", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);

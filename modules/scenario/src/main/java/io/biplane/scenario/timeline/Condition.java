@@ -1,6 +1,8 @@
 package io.biplane.scenario.timeline;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.scenario.expect.Bound;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.Locale;
@@ -63,6 +65,15 @@ public sealed interface Condition {
         @Override
         public String toString() {
             return stream + "." + phase.word();
+        }
+    }
+
+    /** A metric meets a bound: {@code app.unavailable > 60s}. */
+    record OfMetric(Metric metric, Bound.Absolute bound, SourcePosition position)
+            implements Condition {
+        @Override
+        public String toString() {
+            return metric.text() + " " + bound.text();
         }
     }
 

@@ -168,6 +168,48 @@ public sealed interface ProcessVerb extends Verb {
         }
     }
 
+    /**
+     * {@code rollout}: the rolling update of a Kubernetes StatefulSet.
+     *
+     * @param version of the new binary; empty if each node keeps its own
+     * @param graceNanos from SIGTERM to SIGKILL
+     * @param timeoutNanos the longest wait for one node, or for the replication
+     */
+    record Rollout(
+            List<Target> nodes,
+            Optional<ClusterVersion> version,
+            long graceNanos,
+            Readiness readiness,
+            boolean waitsForReplication,
+            long timeoutNanos)
+            implements ProcessVerb {
+        public static final VerbFacts FACTS =
+                new VerbFacts("rollout", VerbFacts.Course.WORKS, false, VerbFacts.Effect.REPLACES);
+
+        /**
+         * When a restarted node counts as ready.
+         *
+         * @param delayNanos from the start of its process to the first probe
+         * @param periodNanos between two probes; positive
+         * @param minReadyNanos for how long every probe must have passed
+         */
+        public record Readiness(long delayNanos, long periodNanos, long minReadyNanos) {}
+
+        public Rollout {
+            nodes = List.copyOf(nodes);
+        }
+
+        @Override
+        public VerbFacts facts() {
+            return FACTS;
+        }
+
+        @Override
+        public String label(List<List<String>> names) {
+            return labelled(names, ",") + version.map(binary -> " to " + binary).orElse("");
+        }
+    }
+
     /** {@code kill}: SIGKILL; the process is gone, what it wrote stays in the page cache. */
     record Kill(List<Target> nodes) implements ProcessVerb {
         public static final VerbFacts FACTS =

@@ -26,9 +26,14 @@ public sealed interface StreamVerb extends Verb {
      *
      * @param toNanos the failover time, since scenario zero; empty for {@code LATEST}
      * @param isPlanned whether the clients are held first, so that nothing is lost
+     * @param dnsTtlNanos of the name that the clients connect to; empty if they move at once
      */
     record Failover(
-            String stream, Optional<Long> toNanos, boolean isPlanned, Optional<Refusal> refusal)
+            String stream,
+            Optional<Long> toNanos,
+            boolean isPlanned,
+            Optional<Long> dnsTtlNanos,
+            Optional<Refusal> refusal)
             implements StreamVerb {
         public static final VerbFacts FACTS =
                 new VerbFacts("failover", VerbFacts.Course.WORKS, false, VerbFacts.Effect.NONE);

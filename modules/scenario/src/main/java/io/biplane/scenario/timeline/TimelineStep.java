@@ -83,4 +83,9 @@ public record TimelineStep(
         return verb.refusal().isPresent()
                 || verb instanceof AdminVerb.Sql sql && sql.rows().isPresent();
     }
+
+    /** Whether it is a restore that moves clients, and so has the metrics of a failover. */
+    public boolean isRestoreWithClients() {
+        return verb instanceof AdminVerb.Restore restore && !restore.loads().isEmpty();
+    }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.biplane.scenario.expect.Check;
-import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.expect.Threshold;
+import io.biplane.scenario.model.Expectations;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

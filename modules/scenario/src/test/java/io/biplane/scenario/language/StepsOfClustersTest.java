@@ -39,6 +39,39 @@ final class StepsOfClustersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            99%  | at: 1s, rollout: { grace: 0s }                               |                  |
+            100% | at: 1s, mark: x                                              |                  | from 0% to 99%
+            60   | at: 1s, mark: x                                              |                  | from 0% to 99%
+            0%   | at: 1s, rollout: { probe_period: 0s }                        |                  | at least 1s
+            0%   | at: 1s, rollout: { timeout: 10s }                            |                  | no node can become ready
+            0%   | at: 1s, failover: { stream: dr, clients: { dns_ttl: 30 } }   |                  | unit
+            0%   | at: 1s, failover: { stream: dr, planned: true, clients: { dns_ttl: 1s } } |     | moves them itself
+            0%   | when: kv.unavailable>60s, failover: dr                       |                  |
+            0%   | when: dr.lag at least 1m, failover: dr                       |                  |
+            0%   | when: kv.unavailable, failover: dr                           |                  | needs a bound
+            0%   | when: kv.unavailable > 60, failover: dr                      |                  | is a duration
+            0%   | when: kv.p99 > 2x before, failover: dr                       |                  | is a duration
+            0%   | when: app.errors > 0, failover: dr                           |                  | no load 'app'
+            0%   | when: kv.wrote.errors > 0, failover: dr                      |                  | no operation 'wrote'
+            0%   | when: dr.rto > 1s, failover: dr                              |                  | only at the end
+            0%   | at: 1s, restore: { from: x, virtual_cluster: e.main, load: kv }  | back.rto: < 1m |
+            0%   | at: 1s, restore: { from: x, virtual_cluster: e.main, load: kv }  | back.lag: < 1m | has no lag
+            0%   | at: 1s, restore: { from: x, virtual_cluster: e.main, load: app } |                | no load 'app'
+            0%   | at: 1s, restore: { from: x, virtual_cluster: e.main }            | back.rpo: < 1m | moves none
+            0%   | at: 1s, restore: { from: x, virtual_cluster: e.main, clients: { dns_ttl: 1s } } | | moves no clients
+            """)
+    void of_drills(String cpu, String step, String bound, String expected) {
+        expect("""
+                clusters: { e: { background: { cpu: %s } }, w: {} }
+                streams: { dr: { from: e.main, to: w.main } }
+                load: { kv: { workload: kv, cluster: e } }
+                timeline: [{ id: back, %s }]
+                expect: { overall: { %s } }
+                """.formatted(cpu, step, bound == null ? "kv.errors: 0" : bound), expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             crash_sql_server: { node: gateway(kv-1), virtual_cluster: e.main } | is of another cluster
             crash_sql_server: { node: gateway(kv-1), virtual_cluster: w.main } |
             crash_sql_server: { node: region(c), virtual_cluster: e.main }     | is of another cluster

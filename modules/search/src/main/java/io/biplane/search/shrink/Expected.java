@@ -2,12 +2,12 @@ package io.biplane.search.shrink;
 
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.scenario.expect.Check;
-import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.model.Expectations;
 import io.biplane.scenario.model.Scenario;
 
 import java.util.ArrayList;

@@ -51,6 +51,9 @@ final class Connection {
 
     private ClientConfig config;
 
+    /** A change of address that no attempt has used yet. */
+    private Optional<SqlClient.Redirect> redirect = Optional.empty();
+
     /** Whether the client sends no new operation until it is moved or released. */
     private boolean isHeld;
     /**
@@ -147,6 +150,11 @@ final class Connection {
     void moveTo(ClientConfig moved) {
         config = moved;
         isHeld = false;
+        redirect = Optional.empty();
+    }
+
+    void redirect(SqlClient.Redirect changed) {
+        redirect = Optional.of(changed);
     }
 
     boolean isReady() {
@@ -201,6 +209,11 @@ final class Connection {
     /** Gives the session up, if there is one, and makes another, rather not on {@code avoid}. */
     void open(String avoid) {
         close();
+        redirect.filter(changed -> services.monotonicNanos() >= changed.fromNanos())
+                .ifPresent(changed -> {
+                    config = changed.config();
+                    redirect = Optional.empty();
+                });
         services.reached(ClientStage.CONNECT, config.name(), avoid);
         LoadBalancer.Pick pick = new LoadBalancer.Pick(
                 config.address(), avoid, state.attempt, config.nearest(), picks);

@@ -72,9 +72,10 @@ public final class Load {
         tellAll(new SqlClient.Hold(isHeld));
     }
 
-    void moveTo(String other, IntFunction<ClientConfig> configs) {
+    /** @param orders what each client is sent, by its number */
+    void moveTo(String other, IntFunction<SqlClient.Command> orders) {
         virtualCluster = other;
-        clients.forEach((number, client) -> client.tell(new SqlClient.Move(configs.apply(number))));
+        clients.forEach((number, client) -> client.tell(orders.apply(number)));
     }
 
     void add(int number, ActorRef<SqlClient.Command> client) {

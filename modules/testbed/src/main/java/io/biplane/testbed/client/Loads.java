@@ -370,10 +370,18 @@ public final class Loads {
     /**
      * Has the clients of a load, started by {@link #start()}, connect to another virtual cluster.
      * Once the loads are over it does nothing, so the final reads go where the clients were last.
+     *
+     * @param dnsTtlNanos after it, each client moves with its next connection; if empty, all give
+     *     their connections up and move now
      */
-    public void move(Load load, String virtualCluster) {
+    public void move(Load load, String virtualCluster, Optional<Long> dnsTtlNanos) {
         if (!areOver) {
-            load.moveTo(virtualCluster, number -> clientConfig(load.config(), number));
+            load.moveTo(virtualCluster, number -> {
+                ClientConfig moved = clientConfig(load.config(), number);
+                return dnsTtlNanos.isEmpty()
+                        ? new SqlClient.Move(moved)
+                        : new SqlClient.Redirect(moved, simulation.nowNanos() + dnsTtlNanos.get());
+            });
         }
     }
 
@@ -451,6 +459,14 @@ public final class Loads {
         return all;
     }
 
+    /** The same, but only with the operations that have ended since an instant of the run. */
+    public Samples samplesWithWaiting(String load, long sinceNanos) {
+        Samples recent =
+                load(load).samples().endedIn(new Samples.Window(sinceNanos, Long.MAX_VALUE));
+        recorder.addWaiting(recent, simulation.nowNanos() - zeroNanos);
+        return recent;
+    }
+
     /** What clients asked and were told. */
     public History history() {
         return history;
@@ -467,6 +483,11 @@ public final class Loads {
      */
     public OptionalLong connectedAtNanos(String load) {
         return recorder.connectedAtNanos(loads.get(load).config());
+    }
+
+    /** Whether {@link #end} was called. */
+    public boolean areOver() {
+        return areOver;
     }
 
     /** Whether clients gave up something that may still be answered. */

@@ -94,6 +94,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                     Reconnect,
                     Hold,
                     Move,
+                    Redirect,
                     Connection.Signal {}
 
     /** The next operation is due. */
@@ -131,6 +132,14 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
     /** The connection is given up, and the next one goes to another cluster. Ends a hold. */
     @TraceName("client.move")
     record Move(ClientConfig config) implements Command {}
+
+    /**
+     * The connection is kept. Those that are opened from an instant on go to another cluster.
+     *
+     * @param fromNanos in simulation time
+     */
+    @TraceName("client.redirect")
+    record Redirect(ClientConfig config, long fromNanos) implements Command {}
 
     /** The oldest operation may have waited long enough. */
     @TraceName("client.timed-out")
@@ -181,6 +190,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                 .onMessage(Reconnect.class, reconnect -> onReconnect())
                 .onMessage(Hold.class, this::onHold)
                 .onMessage(Move.class, this::onMove)
+                .onMessage(Redirect.class, this::onRedirect)
                 .onMessage(Connection.Told.class, this::onTold)
                 .onMessage(Connection.Lost.class, lost -> onPeerLost(lost.peer()))
                 .onMessage(Connection.Signal.class, signal -> onSignal(signal))
@@ -477,10 +487,16 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         return this;
     }
 
+    private Behavior<Command> onRedirect(Redirect redirect) {
+        connection.redirect(redirect);
+        return this;
+    }
+
     private Behavior<Command> onSignal(Connection.Signal signal) {
         boolean wasReady = connection.isReady();
         Optional<String> refusal = connection.onSignal(signal);
         if (connection.isReady() && !wasReady) {
+            config = connection.config();
             recorder.connected(config, connection.node(), sinceZero());
         }
         // Who asks for a connection and is refused has an error; the next operation tries again.

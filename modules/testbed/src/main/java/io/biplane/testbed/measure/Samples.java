@@ -157,6 +157,27 @@ public final class Samples {
         return copy;
     }
 
+    /** A copy with the operations that ended in a window. It reads no earlier ones. */
+    public Samples endedIn(Window window) {
+        Samples part = new Samples(virtualCluster, load, isClosed);
+        operations.forEach(part::indexOf);
+        int first = count;
+        while (first > 0 && doneAtNanos[first - 1] >= window.fromNanos()) {
+            first--;
+        }
+        for (int i = first; i < count && doneAtNanos[i] < window.untilNanos(); i++) {
+            part.add(
+                    operations.get(kinds[i] / OUTCOMES.length),
+                    dueAtNanos[i],
+                    sentAtNanos[i],
+                    doneAtNanos[i],
+                    outcome(i),
+                    ranges[i],
+                    clients[i]);
+        }
+        return part;
+    }
+
     /**
      * For questions about times in a stretch. Clients of a closed load have nothing due while they
      * wait, so what is under way at its beginning is taken for due then, and sent no earlier.

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A cluster's ranges at one moment, each assigned to one node so that sums count it once. */
-final class RangeCensus {
+public final class RangeCensus {
     private final SimCluster cluster;
     private final Set<NodeId> live = new TreeSet<>();
     private final Set<NodeId> running = new TreeSet<>();
@@ -34,6 +34,12 @@ final class RangeCensus {
                                     cluster.nameOf(node), any -> new ArrayList<>())
                             .add(range));
         }
+    }
+
+    /** The ranges that the metric {@code ranges_underreplicated} counts now. */
+    public static List<RangeDescriptor> underreplicated(SimCluster cluster) {
+        RangeCensus census = new RangeCensus(cluster, cluster.status());
+        return cluster.ranges().stream().filter(census::isUnderreplicated).toList();
     }
 
     /** The leaseholder, else the first live voter, else the first that runs. */

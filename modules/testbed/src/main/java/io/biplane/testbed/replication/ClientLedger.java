@@ -8,6 +8,7 @@ import io.biplane.testbed.client.ClientConfig;
 import io.biplane.testbed.client.OperationListener;
 import io.biplane.testbed.client.Pending;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.result.StreamCourse;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class ClientLedger implements OperationListener {
 
     /**
      * @param gateway of an acknowledged operation; otherwise empty
+     * @param address the virtual cluster that its client connected to, without the cluster's name
      * @param committedAt of an acknowledged write; of one with several transactions, that of the
      *     last
      * @param line of its invocation in the history, from 1
@@ -43,8 +45,13 @@ public final class ClientLedger implements OperationListener {
             long sentAtNanos,
             long doneAtNanos,
             String gateway,
+            String address,
             Optional<Timestamp> committedAt,
-            int line) {}
+            int line) {
+        StreamCourse.LostWrite asLost() {
+            return new StreamCourse.LostWrite(load, sentAtNanos, doneAtNanos, line);
+        }
+    }
 
     /** @param gatewayOf the node of a client's session, by the client's name */
     public ClientLedger(Simulation simulation, UnaryOperator<String> gatewayOf) {
@@ -80,6 +87,7 @@ public final class ClientLedger implements OperationListener {
                 pending.firstSentAtNanos(),
                 atNanos,
                 gateway,
+                client.address(),
                 Optional.ofNullable(commits.get(client.name()))
                         .filter(commit ->
                                 pending.operation().writes() && commit.gateway().equals(gateway))

@@ -48,6 +48,12 @@ public final class Leg {
     /** Whether a step moves the source's clients once the failover is complete. */
     private boolean movesClients;
 
+    /** Empty until a step has sent the clients to the standby. */
+    private Optional<Switch> clientSwitch = Optional.empty();
+
+    /** @param decidedAtNanos when the step fired */
+    record Switch(List<String> loads, long decidedAtNanos, long atNanos) {}
+
     record Entered(ReplicationStatus status, long atNanos) {}
 
     Leg(JobRecord job, String from, String to, long nowNanos) {
@@ -98,6 +104,18 @@ public final class Leg {
         movesClients = true;
     }
 
+    /**
+     * Notes that a step, which fired at {@code decidedAtNanos}, sends the clients to the standby.
+     */
+    public void onClientsSwitched(List<String> loads, long decidedAtNanos, long nowNanos) {
+        clientSwitch =
+                clientSwitch.or(() -> Optional.of(new Switch(loads, decidedAtNanos, nowNanos)));
+    }
+
+    Optional<Switch> clientSwitch() {
+        return clientSwitch;
+    }
+
     /** The id of the ingestion job. */
     public long job() {
         return job;
@@ -129,6 +147,13 @@ public final class Leg {
     /** Whether a {@code COMPLETE REPLICATION} has committed. */
     public boolean hasFailoverTime() {
         return !failoverTime.isZero();
+    }
+
+    /** Whether it has a replicated time, and no failover has stopped it. */
+    public boolean hasLag() {
+        return !checkpoints.isEmpty()
+                && !isComplete()
+                && enteredAtNanos(ReplicationStatus.FAILING_OVER).isEmpty();
     }
 
     /** Whether the failover is complete. */

@@ -5,11 +5,9 @@ import io.biplane.recovery.change.ReplicationStatus;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.replication.ClientLedger.Ended;
 import io.biplane.testbed.result.StreamCourse;
-import io.biplane.testbed.result.StreamCourse.Outage;
 import io.biplane.testbed.verdict.Finding;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -187,6 +185,17 @@ public final class StreamAudit {
 
     private StreamCourse.Failover failover(
             Leg leg, LegComparison comparison, long requestedAtNanos, long endNanos) {
+        // A restore may have taken some loads elsewhere.
+        List<String> waiting = leg.clientSwitch().map(Leg.Switch::loads).orElse(loads);
+        ClientWaits waits = new ClientWaits(
+                operations.stream().filter(one -> waiting.contains(one.load())).toList(),
+                one -> one.doneAtNanos() > requestedAtNanos
+                        && SimClusters.nameIn(one.gateway()).equals(SimClusters.nameIn(leg.to())));
+        long reversedAtNanos = legs.stream()
+                .filter(later -> later.beganAtNanos() > leg.beganAtNanos())
+                .mapToLong(later -> sinceZero(later.beganAtNanos()))
+                .min()
+                .orElse(Long.MAX_VALUE);
         return new StreamCourse.Failover(
                 requestedAtNanos,
                 sinceZero(leg.failoverTime()),
@@ -195,52 +204,18 @@ public final class StreamAudit {
                         .filter(atNanos -> atNanos <= endNanos)
                         .mapToObj(atNanos -> completion(comparison, atNanos))
                         .findFirst(),
-                loads.stream()
-                        .flatMap(load -> outage(leg, load, requestedAtNanos).stream())
-                        .max(Comparator.comparingLong(Outage::nanos)));
+                waits.longestOutage(waiting),
+                leg.clientSwitch()
+                        .map(change -> waits.handover(
+                                sinceZero(change.decidedAtNanos()),
+                                sinceZero(change.atNanos()),
+                                reversedAtNanos)));
     }
 
     private StreamCourse.Completion completion(LegComparison comparison, long atNanos) {
         return new StreamCourse.Completion(
                 atNanos,
                 comparison.writes(operations).size(),
-                comparison.lostWrites(operations).stream()
-                        .map(write -> new StreamCourse.LostWrite(
-                                write.load(),
-                                write.sentAtNanos(),
-                                write.doneAtNanos(),
-                                write.line()))
-                        .toList());
-    }
-
-    /**
-     * Time in which no operation was due does not count, so a light load shows no longer wait than
-     * it had.
-     */
-    private Optional<Outage> outage(Leg leg, String load, long requestedAtNanos) {
-        List<Ended> waited = new ArrayList<>();
-        long lastAnswerNanos = 0;
-        boolean isOver = false;
-        for (Ended operation : operations) {
-            if (isOver || !operation.load().equals(load)) {
-                continue;
-            }
-            isOver = operation.doneAtNanos() > requestedAtNanos
-                    && SimClusters.nameIn(operation.gateway()).equals(SimClusters.nameIn(leg.to()));
-            if (isOver || operation.gateway().isEmpty()) {
-                waited.add(operation);
-            } else {
-                waited.clear();
-                lastAnswerNanos = operation.doneAtNanos();
-            }
-        }
-        if (waited.isEmpty()) {
-            return Optional.empty();
-        }
-        long firstDueNanos = waited.stream().mapToLong(Ended::dueAtNanos).min().orElseThrow();
-        return Optional.of(new Outage(
-                Math.max(lastAnswerNanos, firstDueNanos),
-                waited.get(waited.size() - 1).doneAtNanos(),
-                isOver));
+                comparison.lostWrites(operations).stream().map(Ended::asLost).toList());
     }
 }

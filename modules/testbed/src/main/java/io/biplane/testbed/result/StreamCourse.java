@@ -71,12 +71,49 @@ public record StreamCourse(String name, List<Leg> legs) {
      * @param completion empty if the run ended first
      * @param outage the longest of all loads; empty if no operation was due after the old primary's
      *     last answer
+     * @param handover empty unless a step has sent the clients to the new primary
      */
     public record Failover(
             long requestedAtNanos,
             long timeNanos,
             Optional<Completion> completion,
-            Optional<Outage> outage) {}
+            Optional<Outage> outage,
+            Optional<Handover> handover) {
+        /** The parts of the RTO; empty unless a step moved the clients and they had an answer. */
+        public Optional<RtoParts> rtoParts() {
+            if (outage.filter(Outage::isOver).isEmpty()
+                    || handover.isEmpty()
+                    || completion.isEmpty()) {
+                return Optional.empty();
+            }
+            long from = outage.get().fromNanos();
+            long until = outage.get().untilNanos();
+            long decided = Math.clamp(handover.get().decidedAtNanos(), from, until);
+            long complete = Math.clamp(completion.get().atNanos(), decided, until);
+            long switched = Math.clamp(handover.get().atNanos(), complete, until);
+            return Optional.of(new RtoParts(
+                    decided - from, complete - decided, switched - complete, until - switched));
+        }
+    }
+
+    /**
+     * A step's change of the clients' address.
+     *
+     * @param decidedAtNanos when the step fired
+     * @param stragglers the clients whose last answer came from the old primary, after the change
+     */
+    public record Handover(long decidedAtNanos, long atNanos, long stragglers) {}
+
+    /**
+     * Consecutive parts of an outage, which add up to it.
+     *
+     * @param detectionNanos until the step fired
+     * @param failoverNanos until the data was ready
+     * @param serviceNanos until the new primary took connections, and the clients' address changed
+     * @param redirectionNanos until a client had an answer
+     */
+    public record RtoParts(
+            long detectionNanos, long failoverNanos, long serviceNanos, long redirectionNanos) {}
 
     /**
      * A complete failover, and what it lost.

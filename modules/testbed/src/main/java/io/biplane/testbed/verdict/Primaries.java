@@ -13,17 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Checks a load's history for each cluster that served it in turn. A failover may lose the last
- * writes, so to each primary the operations of the earlier ones have an unknown outcome.
+ * Checks a load's history for each virtual cluster that served it in turn. A failover may lose the
+ * last writes, so to each primary the operations of the earlier ones have an unknown outcome.
  */
 @NullMarked
 public final class Primaries {
     private Primaries() {}
 
-    /** Whether more than one cluster has answered a load. */
+    /** Whether more than one virtual cluster has answered a load. */
     public static boolean areSeveral(List<HistoryEvent> events) {
         return firstAnswers(events).size() > 1;
     }
@@ -54,35 +55,75 @@ public final class Primaries {
         }
     }
 
-    /** The index of each answer whose cluster is not that of the answer before it. */
+    /**
+     * Who answered.
+     *
+     * @param virtualCluster without its cluster's name
+     */
+    private record Primary(String cluster, String virtualCluster) {
+        /** A final read names no node, and its virtual cluster in full. */
+        static Primary of(HistoryEvent answer) {
+            String name = answer.virtualCluster();
+            return new Primary(
+                    SimClusters.nameIn(answer.node().isEmpty() ? name : answer.node()),
+                    name.substring(name.lastIndexOf('.') + 1));
+        }
+
+        /** Without virtualization, clients connect to {@code system} under every name. */
+        boolean is(Primary other) {
+            return cluster.equals(other.cluster)
+                    && (virtualCluster.equals(other.virtualCluster)
+                            || virtualCluster.equals("system")
+                            || other.virtualCluster.equals("system"));
+        }
+    }
+
+    /**
+     * The index of the first answer of each primary in turn. A former primary has another turn when
+     * a client comes back to it, but not for the clients that have never left it.
+     */
     private static List<Integer> firstAnswers(List<HistoryEvent> events) {
         List<Integer> starts = new ArrayList<>();
-        String primary = "";
+        List<Primary> primaries = new ArrayList<>();
+        Set<Long> served = new TreeSet<>();
         for (int i = 0; i < events.size(); i++) {
             HistoryEvent event = events.get(i);
-            if (event.type() == Type.OK) {
-                // A final read names no node, and its virtual cluster in full.
-                String cluster = SimClusters.nameIn(
-                        event.node().isEmpty() ? event.virtualCluster() : event.node());
-                if (starts.isEmpty() || !cluster.equals(primary)) {
-                    starts.add(i);
-                    primary = cluster;
-                }
+            if (event.type() != Type.OK) {
+                continue;
             }
+            Primary primary = Primary.of(event);
+            if (primaries.isEmpty() || !primary.is(primaries.getLast())) {
+                boolean isStraggler = !event.node().isEmpty()
+                        && !served.contains(event.process())
+                        && primaries.stream().anyMatch(primary::is);
+                if (isStraggler) {
+                    continue;
+                }
+                starts.add(i);
+                primaries.add(primary);
+                served.clear();
+            }
+            served.add(event.process());
         }
         return starts;
     }
 
-    /** Each success before an index becomes unknown, and so gets a process of its own. */
+    /**
+     * Each success before an index becomes unknown, and so gets a process of its own. So does each
+     * later one of another primary than the one that answered there.
+     */
     private static List<HistoryEvent> unknownBefore(List<HistoryEvent> events, int index) {
+        Primary primary = Primary.of(events.get(index));
         List<HistoryEvent> changed = new ArrayList<>(events);
         long process = events.stream().mapToLong(HistoryEvent::process).max().orElse(0);
         Map<Long, Integer> open = new TreeMap<>();
-        for (int i = 0; i < index; i++) {
+        for (int i = 0; i < events.size(); i++) {
             HistoryEvent event = events.get(i);
             if (event.type() == Type.INVOKE) {
                 open.put(event.process(), i);
-            } else if (event.type() == Type.OK && open.get(event.process()) instanceof Integer at) {
+            } else if (event.type() == Type.OK
+                    && (i < index || !Primary.of(event).is(primary))
+                    && open.get(event.process()) instanceof Integer at) {
                 HistoryEvent invoked = under(++process, events.get(at));
                 changed.set(at, invoked);
                 changed.set(i, invoked.ended(Type.INFO, event.atNanos(), invoked.value(), ""));

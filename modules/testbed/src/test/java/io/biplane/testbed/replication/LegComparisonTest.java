@@ -142,6 +142,7 @@ class LegComparisonTest {
                     0,
                     0,
                     "east.n1",
+                    "main",
                     Optional.of(Timestamp.of(time)),
                     operations.size() + 1));
         }

@@ -67,6 +67,9 @@ final class ClusterBinder {
                 settings(fields, ClusterKeys.SETTINGS),
                 fields.value(ClusterKeys.SECURE),
                 fields.value(ClusterKeys.CORES),
+                fields.optional(ClusterKeys.BACKGROUND)
+                        .map(background -> background.value(ClusterKeys.BACKGROUND_CPU))
+                        .orElse(0.0),
                 new StorageSpec(
                         fields.value(ClusterKeys.REPLICATION),
                         fields.value(ClusterKeys.STORAGE),

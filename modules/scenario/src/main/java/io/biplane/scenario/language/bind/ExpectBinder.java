@@ -3,22 +3,25 @@ package io.biplane.scenario.language.bind;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
-import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
+import io.biplane.scenario.expect.StreamMetric;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.language.types.BoundText;
 import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.Expectations;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,7 @@ final class ExpectBinder {
     private final Known known;
     private final List<Variant> variants;
     private final Variant variant;
+    private final List<TimelineStep> timeline;
     private final StepTimes times;
 
     /** Whether no step is left out, or made to wait by a budget. */
@@ -60,9 +64,11 @@ final class ExpectBinder {
             Known known,
             List<Variant> variants,
             Variant variant,
+            List<TimelineStep> timeline,
             StepTimes times,
             boolean areTimesSure) {
         this.areTimesSure = areTimesSure;
+        this.timeline = timeline;
         this.times = times;
         this.known = known;
         this.variants = variants;
@@ -311,7 +317,7 @@ final class ExpectBinder {
             return false;
         }
         if (metric instanceof Metric.OfStream ofStream) {
-            known.checkStream(ofStream.stream(), position);
+            checkStreamOrRestore(ofStream, position);
         }
         if (!(metric instanceof Metric.OfLoad ofLoad)) {
             return true;
@@ -321,19 +327,34 @@ final class ExpectBinder {
                 && !checkRecovery(load, scope, position)) {
             return false;
         }
-        if (load.isPresent() && ofLoad.operation().isPresent() && isOfThisVariant(scope)) {
-            WorkloadSpec workload = load.get().workload();
-            List<String> operations = ClientRegions.withRegions(load.get(), workload.operations());
-            String operation = ofLoad.operation().get();
-            if (workload.kind() != WorkloadSpec.Kind.OWN && !operations.contains(operation)) {
+        return load.isEmpty()
+                || !isOfThisVariant(scope)
+                || known.checkOperation(load.get(), ofLoad, position);
+    }
+
+    /** The name is a stream's, or else that of a restore step. */
+    private void checkStreamOrRestore(Metric.OfStream metric, SourcePosition position) {
+        Optional<TimelineStep> restore = timeline.stream()
+                .filter(step -> step.group().equals(metric.stream())
+                        && step.verb() instanceof AdminVerb.Restore)
+                .findFirst();
+        if (known.streams().names().contains(metric.stream())) {
+            if (restore.filter(TimelineStep::isRestoreWithClients).isPresent()) {
                 report(
                         position,
-                        "workload " + workload.word() + " has no operation '" + operation + "'"
-                                + Suggestion.hint(operation, operations));
-                return false;
+                        "'" + metric.stream()
+                                + "' is both a stream and a restore step: rename one");
             }
+        } else if (restore.isEmpty()) {
+            known.checkStream(metric.stream(), position);
+        } else if (metric.metric() == StreamMetric.LAG) {
+            report(position, "a restore has no lag: its metrics are rpo, rto and lost_writes");
+        } else if (!restore.get().isRestoreWithClients()) {
+            report(
+                    position,
+                    "'" + metric.text() + "' is measured on clients, and step '" + metric.stream()
+                            + "' moves none: give it the key load, such as load: kv");
         }
-        return true;
     }
 
     private boolean checkRecovery(Optional<LoadSpec> load, Scope scope, SourcePosition position) {
@@ -410,7 +431,7 @@ final class ExpectBinder {
                     position,
                     "'" + metric.text()
                             + "' cannot be compared with the time before: write it like "
-                            + example(metric.unit()));
+                            + metric.unit().example());
             return Optional.empty();
         }
         if (text.unit().isEmpty()) {
@@ -421,31 +442,13 @@ final class ExpectBinder {
                     .report(
                             position,
                             Problem.Kind.MEANING,
-                            "'" + metric.text() + "' is " + describe(metric.unit()) + ", so '"
+                            "'" + metric.text() + "' is " + metric.unit().words() + ", so '"
                                     + text.text().substring(text.text().indexOf(' ') + 1)
                                     + "' cannot be its bound",
-                            "write it like " + example(metric.unit()));
+                            "write it like " + metric.unit().example());
             return Optional.empty();
         }
         return Optional.of(new Bound.Absolute(text.comparison(), text.value(), text.text()));
-    }
-
-    private static String describe(Metric.Unit unit) {
-        return switch (unit) {
-            case DURATION -> "a duration";
-            case COUNT -> "a count";
-            case RATE -> "a rate";
-            case PERCENT -> "a percentage";
-        };
-    }
-
-    private static String example(Metric.Unit unit) {
-        return switch (unit) {
-            case DURATION -> "< 400ms";
-            case COUNT -> "0 or < 10";
-            case RATE -> "at least 450/s";
-            case PERCENT -> "at least 99%";
-        };
     }
 
     private void report(SourcePosition position, String message) {

@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.model.ClusterSpec;
@@ -161,6 +162,24 @@ record Known(
             missing(position, "load", name, loadNames);
         }
         return loads.stream().filter(load -> load.name().equals(name)).findFirst();
+    }
+
+    /** Whether a load has the operation or region that a metric of it names; reports it if not. */
+    boolean checkOperation(LoadSpec load, Metric.OfLoad metric, SourcePosition position) {
+        WorkloadSpec workload = load.workload();
+        if (metric.operation().isEmpty() || workload.kind() == WorkloadSpec.Kind.OWN) {
+            return true;
+        }
+        List<String> operations = ClientRegions.withRegions(load, workload.operations());
+        String operation = metric.operation().get();
+        if (!operations.contains(operation)) {
+            context.report(
+                    position,
+                    Problem.Kind.MEANING,
+                    "workload " + workload.word() + " has no operation '" + operation + "'"
+                            + Suggestion.hint(operation, operations));
+        }
+        return operations.contains(operation);
     }
 
     Optional<StreamSpec> checkStream(String name, SourcePosition position) {

@@ -108,6 +108,7 @@ final class NodeWalk {
         return step.verb().effect() == Effect.NONE
                 || step.trigger() instanceof StepTrigger.At
                         && !step.isDrawn()
+                        && !(step.verb() instanceof ProcessVerb.Rollout)
                         && targets(step).stream().allMatch(Target.Named.class::isInstance);
     }
 

@@ -1,11 +1,11 @@
 package io.biplane.scenario.language.bind;
 
-import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
+import io.biplane.scenario.model.Expectations;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;

@@ -1,7 +1,6 @@
 package io.biplane.scenario.language.bind;
 
 import io.biplane.base.random.DrawOverride;
-import io.biplane.scenario.expect.Expectations;
 import io.biplane.scenario.language.draw.Drawing;
 import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.BackupKeys;
@@ -24,6 +23,7 @@ import io.biplane.scenario.model.ClockSpec;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.DiskSpec;
 import io.biplane.scenario.model.Environment;
+import io.biplane.scenario.model.Expectations;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Heading;
 import io.biplane.scenario.model.LoadSpec;
@@ -375,7 +375,13 @@ public final class ScenarioBinder {
         boolean areTimesSure = Stream.of(
                         ScenarioKeys.BUDGET, ScenarioKeys.OMIT, ScenarioKeys.FAULTS)
                 .allMatch(key -> fields.optional(key).isEmpty());
-        return new ExpectBinder(known, identity.variants(), identity.variant(), times, areTimesSure)
+        return new ExpectBinder(
+                        known,
+                        identity.variants(),
+                        identity.variant(),
+                        timeline,
+                        times,
+                        areTimesSure)
                 .bind(
                         fields.optional(ScenarioKeys.EXPECT).orElse(ExpectShape.EXPECT.sample()),
                         fields.position(ScenarioKeys.TITLE))

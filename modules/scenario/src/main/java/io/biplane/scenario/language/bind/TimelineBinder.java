@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
@@ -96,6 +97,15 @@ final class TimelineBinder {
                     known.wholeTable(staged.table(), staged.position()), staged.position());
         } else if (written instanceof Condition.OfStream phase) {
             known.checkStream(phase.stream(), phase.position());
+        } else if (written instanceof Condition.OfMetric measured) {
+            Metric metric = measured.metric();
+            SourcePosition position = measured.position();
+            if (metric instanceof Metric.OfLoad ofLoad) {
+                known.checkLoad(ofLoad.load(), position)
+                        .ifPresent(load -> known.checkOperation(load, ofLoad, position));
+            } else if (metric instanceof Metric.OfStream ofStream) {
+                known.checkStream(ofStream.stream(), position);
+            }
         }
         return written;
     }

@@ -452,6 +452,9 @@ final class TimelineCheck {
         if (verb instanceof ProcessVerb.UpgradeBinary upgrade) {
             return Optional.of(upgrade.version());
         }
+        if (verb instanceof ProcessVerb.Rollout rollout) {
+            return rollout.version();
+        }
         return verb instanceof ProcessVerb.Restart restart ? restart.version() : Optional.empty();
     }
 

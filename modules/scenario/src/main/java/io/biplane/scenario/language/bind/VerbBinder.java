@@ -2,11 +2,13 @@ package io.biplane.scenario.language.bind;
 
 import io.biplane.scenario.language.grammar.BackupKeys;
 import io.biplane.scenario.language.grammar.MachineFaultKeys;
+import io.biplane.scenario.language.grammar.RolloutKeys;
 import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.SettingSpec;
 import io.biplane.scenario.model.StreamSpec;
@@ -27,6 +29,7 @@ import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.Verb;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,13 +125,30 @@ final class VerbBinder {
                         fields.value(BackupKeys.AGE),
                         fields.value(BackupKeys.JUST_BEFORE_WRITE),
                         fields.optional(BackupKeys.EXPECT_ERROR)));
-        add(
-                BackupKeys.RESTORE,
-                fields -> new AdminVerb.Restore(
-                        virtualCluster(fields, BackupKeys.DESTINATION),
-                        fields.value(BackupKeys.FROM),
-                        fields.optional(BackupKeys.EXPECT_ERROR)));
+        add(BackupKeys.RESTORE, this::restore);
         add(BackupKeys.OUTAGE, fields -> new ObjectStoreOutage());
+    }
+
+    private Verb restore(Fields fields) {
+        List<String> loads = fields.optional(BackupKeys.LOAD).orElse(List.of());
+        loads.forEach(load -> known.checkLoad(load, fields.position(BackupKeys.LOAD)));
+        if (fields.has(StreamKeys.CLIENTS) && !fields.has(BackupKeys.LOAD)) {
+            report(
+                    fields.position(StreamKeys.CLIENTS),
+                    "this restore moves no clients",
+                    "name the loads that move, as in load: kv");
+        }
+        return new AdminVerb.Restore(
+                virtualCluster(fields, BackupKeys.DESTINATION),
+                fields.value(BackupKeys.FROM),
+                loads.stream().distinct().toList(),
+                dnsTtl(fields),
+                fields.optional(BackupKeys.EXPECT_ERROR));
+    }
+
+    private static Optional<Long> dnsTtl(Fields fields) {
+        return fields.optional(StreamKeys.CLIENTS)
+                .map(clients -> clients.value(StreamKeys.DNS_TTL));
     }
 
     private void addStreams() {
@@ -148,7 +168,14 @@ final class VerbBinder {
                 stream(fields),
                 fields.value(StreamKeys.TIME),
                 fields.value(StreamKeys.PLANNED),
+                dnsTtl(fields),
                 fields.optional(StreamKeys.EXPECT_ERROR));
+        if (verb.isPlanned() && verb.dnsTtlNanos().isPresent()) {
+            report(
+                    fields.position(StreamKeys.CLIENTS),
+                    "a planned failover holds the clients and moves them itself",
+                    "leave out 'clients' or 'planned'");
+        }
         if (verb.isPlanned() && verb.toNanos().isPresent()) {
             known.context()
                     .report(
@@ -222,7 +249,40 @@ final class VerbBinder {
         return verb;
     }
 
+    private Verb rollout(Fields fields) {
+        ProcessVerb.Rollout.Readiness readiness = new ProcessVerb.Rollout.Readiness(
+                fields.value(RolloutKeys.PROBE_DELAY),
+                fields.value(RolloutKeys.PROBE_PERIOD),
+                fields.value(RolloutKeys.MIN_READY));
+        long timeoutNanos = fields.value(RolloutKeys.TIMEOUT);
+        if (readiness.periodNanos() < Duration.ofSeconds(1).toNanos()) {
+            report(
+                    fields.position(RolloutKeys.PROBE_PERIOD),
+                    "'probe_period' must be at least 1s, as in Kubernetes",
+                    "write it like 5s");
+        }
+        if (timeoutNanos <= readiness.delayNanos()) {
+            report(
+                    fields.position(RolloutKeys.TIMEOUT),
+                    "no node can become ready: the 'timeout' ends before the first probe",
+                    "make it longer than 'probe_delay', which is "
+                            + DurationText.print(readiness.delayNanos()));
+        }
+        return new ProcessVerb.Rollout(
+                targets(fields, RolloutKeys.NODE),
+                fields.optional(RolloutKeys.VERSION),
+                fields.value(RolloutKeys.GRACE),
+                readiness,
+                fields.value(RolloutKeys.WAIT_FOR_REPLICATION),
+                timeoutNanos);
+    }
+
+    private void report(SourcePosition position, String message, String fix) {
+        known.context().report(position, Problem.Kind.MEANING, message, fix);
+    }
+
     private void addVersions() {
+        add(RolloutKeys.ROLLOUT, this::rollout);
         add(
                 VerbKeys.UPGRADE_BINARY,
                 fields -> new ProcessVerb.UpgradeBinary(

@@ -6,6 +6,7 @@ import static io.biplane.scenario.language.schema.SchemaKey.required;
 
 import io.biplane.base.random.Latency;
 import io.biplane.scenario.language.schema.Drawable;
+import io.biplane.scenario.language.schema.ListShape;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
 import io.biplane.scenario.language.types.Names;
@@ -16,6 +17,8 @@ import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.Refusal;
 
 import org.jspecify.annotations.NullMarked;
+
+import java.util.List;
 
 /** The verbs on backups, and the keys of the object store. */
 @NullMarked
@@ -33,6 +36,10 @@ public final class BackupKeys {
             Names.VIRTUAL_CLUSTER,
             "main",
             "The virtual cluster to restore into. It must have no tables.");
+    public static final SchemaKey<List<String>> LOAD = optional(
+            "load",
+            ListShape.oneOrMore(Names.NAME_TYPE),
+            "Loads whose clients move to the restored virtual cluster. The step then has the metrics <id>.rpo, <id>.rto and <id>.lost_writes.");
     public static final SchemaKey<Boolean> INCREMENTAL = defaulted(
             "incremental",
             Names.BOOLEAN,
@@ -73,6 +80,8 @@ public final class BackupKeys {
             "Restores the latest backup of a collection (RESTORE FROM LATEST IN). The step is complete when its job has ended, on whichever node.",
             FROM,
             DESTINATION,
+            LOAD,
+            StreamKeys.CLIENTS,
             EXPECT_ERROR);
     public static final VerbShape OUTAGE = VerbShape.of(
             ObjectStoreOutage.FACTS,

@@ -141,6 +141,18 @@ public final class ClusterKeys {
                     + " instead of two (--insecure).");
     public static final SchemaKey<Integer> CORES = defaulted(
             "cores", Quantities.count("core-count", 1, 256), "4", "Processor cores per machine.");
+    public static final SchemaKey<Double> BACKGROUND_CPU = required(
+            "cpu",
+            new Drawable<>(Quantities.PARTIAL_SHARE),
+            "Share of each core that the load takes. Simulated work waits behind it, and a node is overloaded when that work needs more than the rest.");
+    public static final SectionShape BACKGROUND_LOAD = SectionShape.of(
+            "background",
+            "Load on every running node that is not simulated statement by statement.",
+            BACKGROUND_CPU);
+    public static final SchemaKey<Fields> BACKGROUND = optional(
+            "background",
+            BACKGROUND_LOAD,
+            "Load on every running node that costs the simulation no events.");
     public static final SchemaKey<Integer> REPLICATION = defaulted(
             "replication",
             Quantities.count("replication-factor", 1, 7),
@@ -189,6 +201,7 @@ public final class ClusterKeys {
             SETTINGS,
             SECURE,
             CORES,
+            BACKGROUND,
             REPLICATION,
             REPLICAS,
             ZONE_CONFIGS,

@@ -7,6 +7,7 @@ import static io.biplane.scenario.language.schema.SchemaKey.required;
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.Drawable;
+import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
@@ -80,6 +81,18 @@ public final class StreamKeys {
             Names.BOOLEAN,
             "false",
             "Whether the clients are held first, and the failover waits for their last write. It then loses nothing, but needs the source.");
+    public static final SchemaKey<Long> DNS_TTL = required(
+            "dns_ttl",
+            new Drawable<>(Quantities.DURATION),
+            "How long the clients' name still leads to the old address after the step has changed it.");
+    public static final SectionShape MOVING_CLIENTS = SectionShape.of(
+            "moving-clients",
+            "Clients that find the new primary by its name. Each moves when the name has expired and its connection fails or times out.",
+            DNS_TTL);
+    public static final SchemaKey<Fields> CLIENTS = optional(
+            "clients",
+            MOVING_CLIENTS,
+            "How the clients find the new primary. Default: the step closes their connections and moves them at once.");
     public static final SchemaKey<Refusal> EXPECT_ERROR = optional(
             "expect_error",
             Names.REFUSAL,
@@ -91,6 +104,7 @@ public final class StreamKeys {
             NAME,
             TIME,
             PLANNED,
+            CLIENTS,
             EXPECT_ERROR);
     public static final VerbShape FAILBACK = VerbShape.withShorthand(
             StreamVerb.Failback.FACTS,

@@ -440,6 +440,7 @@ public final class VerbKeys {
             DECOMMISSION,
             UPGRADE_BINARY,
             ROLLBACK,
+            RolloutKeys.ROLLOUT,
             FINALIZE,
             SET_SETTING,
             SQL,

@@ -84,6 +84,9 @@ public final class Listing {
         for (StreamMetric metric : StreamMetric.values()) {
             rows.add(new Row("<stream>." + metric.word(), metric.summary()));
         }
+        rows.add(new Row(
+                "<restore>.<metric>",
+                "rpo, rto and lost_writes of a restore step that moves clients, by the step's id"));
         rows.add(new Row("duration", "how long the step of 'during <step>' took"));
         rows.add(new Row(
                 Metric.RangesWithoutQuorum.WORD,

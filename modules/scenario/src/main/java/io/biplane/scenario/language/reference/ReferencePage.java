@@ -49,6 +49,7 @@ public final class ReferencePage {
         section("`clusters.<name>.virtual_clusters.<name>`", ClusterKeys.VIRTUAL_CLUSTER);
         section("`clusters.<name>.localities.<node>`", ClusterKeys.LOCALITY);
         section("`clusters.<name>.replicas.<range>`", ClusterKeys.PINNED);
+        section("`clusters.<name>.background`", ClusterKeys.BACKGROUND_LOAD);
         section("`streams.<name>`", StreamKeys.STREAM);
         section("`network`", EnvironmentKeys.NETWORK);
         section("`clocks`", EnvironmentKeys.CLOCKS);
@@ -63,6 +64,9 @@ public final class ReferencePage {
                 .toList();
         heading("`timeline`: a step", StepKeys.STEP.doc());
         table(stepKeys);
+        section(
+                "`moving-clients`: the key `clients` of `failover` and `restore`",
+                StreamKeys.MOVING_CLIENTS);
         section("`budget`", BudgetKeys.BUDGET);
         section("`expect.always`: a query", SqlKeys.INVARIANT);
     }

@@ -1,6 +1,10 @@
 package io.biplane.scenario.language.types;
 
+import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.ChangeKinds;
+import io.biplane.scenario.expect.LoadMetric;
+import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.expect.StreamMetric;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.Suggestion;
@@ -25,6 +29,9 @@ public final class ConditionText {
 
     private static final Map<String, StreamPhase> PHASES = Names.wordsOf(StreamPhase.values());
 
+    private static final String SIGN = "(?:<=|>=|<|>|=)";
+    private static final String WORDS = "(?:at least|at most|less than|more than|exactly)";
+
     private static final String PATTERN = "(" + String.join("|", STATES.keySet()) + ")\\(("
             + TargetText.TARGET_PATTERN + ")\\)"
             + "|finalized\\(" + Names.IN_CLUSTER + Names.NAME + "( (" + Names.VERSION.pattern()
@@ -32,14 +39,20 @@ public final class ConditionText {
             + "|all_binaries\\((" + Names.VERSION.pattern() + ")\\)"
             + "|staged\\(" + TargetText.TABLE_PATTERN + "\\)"
             + "|event\\(" + KIND + "\\)" + "|" + Names.NAME + "\\.("
-            + String.join("|", PHASES.keySet()) + ")";
+            + String.join("|", PHASES.keySet()) + ")"
+            + "|(" + Measures.METRIC.pattern() + ")( ?" + SIGN + "| " + WORDS + ") ?"
+            + Measures.ABSOLUTE_VALUE;
+
+    /** A metric and its bound, neither of them checked yet. */
+    private static final Pattern COMPARISON =
+            Pattern.compile("([^ <>=]+) *((?:" + SIGN + "|(?<= )" + WORDS + ").*)");
 
     private static final Pattern CALL = Pattern.compile("([a-z_]+)\\((.*)\\)");
 
     /** A state. */
     public static final ScalarType<Condition> CONDITION = ScalarType.text(
             "condition",
-            "a state such as dead(n3), drained(n3), finalized(main) or event(lease.acquired)",
+            "a state such as dead(n3), drained(n3), finalized(main) or event(lease.acquired), or a comparison such as kv.unavailable > 60s",
             "dead(n3)",
             PATTERN,
             ConditionText::condition);
@@ -74,6 +87,15 @@ public final class ConditionText {
     }
 
     private static Condition condition(String text, SourcePosition position) throws BadValue {
+        Matcher comparison = COMPARISON.matcher(text);
+        if (comparison.matches()) {
+            return ofMetric(comparison.group(1), comparison.group(2), position);
+        }
+        if (text.contains(".") && text.matches(Measures.METRIC.pattern())) {
+            throw BadValue.shape(
+                    "'" + text + "' is a metric, and needs a bound",
+                    "write it like kv.unavailable > 60s");
+        }
         if (text.matches(Names.NAME + "\\.[a-z_]+")) {
             return phase(text, position);
         }
@@ -117,6 +139,32 @@ public final class ConditionText {
                 }
                 return new Condition.Node(node, STATES.get(call.group(1)), position);
         }
+    }
+
+    private static Condition ofMetric(String name, String limit, SourcePosition position)
+            throws BadValue {
+        Metric metric = Measures.METRIC.parser().parse(name, position);
+        BoundText bound = Measures.BOUND.parser().parse(limit, position);
+        boolean isKnownOnlyAtEnd = switch (metric) {
+            case Metric.OfLoad load -> load.metric() == LoadMetric.TIME_TO_RECOVER;
+            case Metric.OfStream stream -> stream.metric() != StreamMetric.LAG;
+            case Metric.StepDuration _ -> true;
+            case Metric.OfEvents _, Metric.RangesWithoutQuorum _ -> false;
+        };
+        if (isKnownOnlyAtEnd) {
+            throw BadValue.meaning("a step cannot wait for '" + name
+                    + "', which is known only at the end of the run; write it under 'expect'");
+        }
+        if (!bound.unit().equals(Optional.of(metric.unit()))) {
+            throw BadValue.shape(
+                    "'" + name + "' is " + metric.unit().words() + ", so '" + limit
+                            + "' cannot be its bound",
+                    "write it like " + metric.unit().example());
+        }
+        return new Condition.OfMetric(
+                metric,
+                new Bound.Absolute(bound.comparison(), bound.value(), bound.text()),
+                position);
     }
 
     private static Condition phase(String text, SourcePosition position) throws BadValue {

@@ -49,6 +49,9 @@ public final class Measures {
                     + NUMBER + "|" + NUMBER + "/s|" + NUMBER + "%|" + NUMBER + "x before|"
                     + DurationText.PATTERN + ")";
 
+    /** A number with the unit of some metric. */
+    static final String ABSOLUTE_VALUE = "(" + NUMBER + "(/s|%)?|" + DurationText.PATTERN + ")";
+
     private static final Pattern BOUND_PARTS =
             Pattern.compile("(<=|>=|<|>|=|at least|at most|less than|more than|exactly)? ?(.*)");
 

@@ -37,6 +37,8 @@ public final class Quantities {
     /** The kernel's limit of factors and drifts. */
     private static final int MILLION = 1_000_000;
 
+    private static final String PARTIAL_SHARE_PATTERN = "(99|([0-8]?[0-9]|9[0-8])(\\.[0-9]+)?)%";
+
     private static final String LATENCY_PATTERN =
             DurationText.PATTERN + "( ?(±|\\+-|\\.\\.) ?" + DurationText.PATTERN + ")?";
 
@@ -64,6 +66,15 @@ public final class Quantities {
                     "1%",
                     "(100|[0-9]{1,2}(\\.[0-9]+)?)%",
                     (text, position) -> share(text))
+            .drawnBy(Quantities::drawShare);
+
+    /** A share that leaves something over, as a fraction of 1. */
+    public static final ScalarType<Double> PARTIAL_SHARE = ScalarType.text(
+                    "partial-share",
+                    "a percentage from 0% to 99%",
+                    "60%",
+                    PARTIAL_SHARE_PATTERN,
+                    (text, position) -> partialShare(text))
             .drawnBy(Quantities::drawShare);
 
     /** Parts in a million, signed. */
@@ -306,6 +317,14 @@ public final class Quantities {
                     "'" + text + "' is no percentage from 0% to 100%", "write it like 1% or 0.5%");
         }
         return Double.parseDouble(text.substring(0, text.length() - 1)) / 100;
+    }
+
+    private static double partialShare(String text) throws BadValue {
+        if (!text.matches(PARTIAL_SHARE_PATTERN)) {
+            throw BadValue.shape(
+                    "'" + text + "' is no percentage from 0% to 99%", "write it like 60%");
+        }
+        return share(text);
     }
 
     private static int bytes(String text) throws BadValue {

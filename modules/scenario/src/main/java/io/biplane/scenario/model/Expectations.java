@@ -1,5 +1,8 @@
-package io.biplane.scenario.expect;
+package io.biplane.scenario.model;
 
+import io.biplane.scenario.expect.Check;
+import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.timeline.FaultBudget;
 
 import java.util.List;
