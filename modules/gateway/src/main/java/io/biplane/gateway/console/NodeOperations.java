@@ -1,5 +1,7 @@
 package io.biplane.gateway.console;
 
+import io.biplane.base.async.Async;
+import io.biplane.base.async.Backoff;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
@@ -78,11 +80,16 @@ final class NodeOperations {
         idOf(cluster, host, answer).ifPresent(node -> {
             Promise<?> started = admin.startDecommission(List.of(node), NodeAdmin.Steps.ALL);
             answer(started, "decommissioning " + host, answer);
-            started.then(marked -> admin.awaitDecommission(List.of(node)).onComplete(outcome -> {
-                if (outcome instanceof Promise.Failure<?> failure) {
-                    news.accept("ERROR: " + failure.error().message());
-                }
-            }));
+            started.then(_ -> awaitDecommission(admin, node))
+                    .ignoreFailure("the answer reports it");
+        });
+    }
+
+    private void awaitDecommission(NodeAdmin admin, int node) {
+        admin.awaitDecommission(List.of(node)).onComplete(outcome -> {
+            if (outcome instanceof Promise.Failure<?> failure) {
+                news.accept("ERROR: " + failure.error().message());
+            }
         });
     }
 
@@ -124,23 +131,27 @@ final class NodeOperations {
 
         @Override
         public Promise<List<List<String>>> query(String sql) {
+            return Async.retry(
+                    Integer.MAX_VALUE,
+                    SqlError.class,
+                    error -> error.state() == SqlState.CONNECTION_FAILURE,
+                    Backoff.of(RETRY_DELAY, RETRY_DELAY),
+                    this::sleep,
+                    _ -> runOnce(sql));
+        }
+
+        private Promise<List<List<String>>> runOnce(String sql) {
             Promise<StatementResult> answered = Promise.pending();
             if (cluster.runSql("system", sql, answered::complete).isEmpty()) {
                 return Promise.failed(SqlError.of(SqlState.CONNECTION_EXCEPTION, "no node is up"));
             }
             return answered.flatMap(result -> result.error()
-                    .map(error -> retryOrFail(sql, error))
+                    .map(Promise::<List<List<String>>>failed)
                     .orElseGet(() -> Promise.ready(ResultTable.cells(result))));
         }
 
-        private Promise<List<List<String>>> retryOrFail(String sql, SqlError error) {
-            return error.state() == SqlState.CONNECTION_FAILURE
-                    ? sleep(RETRY_DELAY).flatMap(slept -> query(sql))
-                    : Promise.failed(error);
-        }
-
         @Override
-        public Promise<?> sleep(Duration delay) {
+        public Promise<Unit> sleep(Duration delay) {
             Promise<Unit> woken = Promise.pending();
             simulation.after(delay.toNanos(), () -> woken.complete(Unit.UNIT));
             return woken;

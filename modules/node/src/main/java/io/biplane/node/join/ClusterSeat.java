@@ -9,7 +9,6 @@ import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.codec.RangeCodec;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,8 +68,7 @@ public record ClusterSeat(
                 .varint(node.value())
                 .text(version.toString());
         RangeCodec.write(out, meta);
-        out.varint(nodes.size());
-        nodes.forEach(each -> each.write(out));
+        out.list(nodes, each -> each.write(out));
     }
 
     static ClusterSeat read(ByteReader in) {
@@ -79,12 +77,7 @@ public record ClusterSeat(
         NodeId node = new NodeId(in.varint32());
         ClusterVersion version = ClusterVersion.parse(in.text(ClusterVersion.TEXT_LENGTH_MAX));
         RangeDescriptor meta = RangeCodec.readDescriptor(in);
-
-        int count = in.count(1);
-        List<NodeDescriptor> nodes = new ArrayList<>(in.room(count));
-        for (int i = 0; i < count; i++) {
-            nodes.add(NodeDescriptor.read(in));
-        }
+        List<NodeDescriptor> nodes = in.list(() -> NodeDescriptor.read(in));
         return new ClusterSeat(cluster, node, version, meta, nodes);
     }
 

@@ -92,11 +92,17 @@ public final class JoinServer extends AbstractBehavior<JoinServer.Command> {
             ask.replyTo().tell(new JoinProtocol.Refused(refusal.get()));
             return this;
         }
-        kv.send(List.of(new KvRequest.Get(LAST_ID))).then(reply -> {
-            if (reply instanceof BatchReply.Ok ok) {
-                raise(((KvResponse.Value) ok.responses().get(0)).value().orElseThrow(), ask);
-            }
-        });
+        kv.send(List.of(new KvRequest.Get(LAST_ID)))
+                .then(reply -> {
+                    if (reply instanceof BatchReply.Ok ok) {
+                        raise(
+                                ((KvResponse.Value) ok.responses().get(0))
+                                        .value()
+                                        .orElseThrow(),
+                                ask);
+                    }
+                })
+                .detach();
         return this;
     }
 
@@ -114,7 +120,8 @@ public final class JoinServer extends AbstractBehavior<JoinServer.Command> {
                             && other.actual().isPresent()) {
                         raise(other.actual().get(), ask);
                     }
-                });
+                })
+                .detach();
     }
 
     private Behavior<Command> onAnswered(Answered answered) {

@@ -83,28 +83,33 @@ public final class NodeRecords extends AbstractBehavior<NodeRecords.Command> {
     private Behavior<Command> exchange() {
         NodeDescriptor own = nodes.descriptor(nodes.self()).orElseThrow();
         KvRequest put = new KvRequest.Put(Keyspace.nodeRecord(own.id()), own.bytes());
-        kv.send(List.of(put)).then(reply -> {
-            if (reply instanceof BatchReply.Ok) {
-                read();
-            } else {
-                timers.startSingleTimer(Again.INSTANCE, AGAIN);
-            }
-        });
+        kv.send(List.of(put))
+                .then(reply -> {
+                    if (reply instanceof BatchReply.Ok) {
+                        read();
+                    } else {
+                        timers.startSingleTimer(Again.INSTANCE, AGAIN);
+                    }
+                })
+                .detach();
         return this;
     }
 
     private void read() {
         KvRequest all = new KvRequest.Scan(Keyspace.NODE_RECORDS, Integer.MAX_VALUE, false);
-        kv.send(List.of(all)).then(reply -> {
-            if (reply instanceof BatchReply.Ok ok) {
-                for (KvResponse.Row row : ((KvResponse.Rows) ok.responses().get(0)).rows()) {
-                    nodes.add(NodeDescriptor.read(row.value()));
-                }
-                getContext().getSelf().tell(Done.INSTANCE);
-            } else {
-                timers.startSingleTimer(Again.INSTANCE, AGAIN);
-            }
-        });
+        kv.send(List.of(all))
+                .then(reply -> {
+                    if (reply instanceof BatchReply.Ok ok) {
+                        for (KvResponse.Row row :
+                                ((KvResponse.Rows) ok.responses().get(0)).rows()) {
+                            nodes.add(NodeDescriptor.read(row.value()));
+                        }
+                        getContext().getSelf().tell(Done.INSTANCE);
+                    } else {
+                        timers.startSingleTimer(Again.INSTANCE, AGAIN);
+                    }
+                })
+                .detach();
     }
 
     private Behavior<Command> onAnswered(Answered answered) {

@@ -96,17 +96,15 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
     }
 
     private Behavior<ConnectProtocol.Command> onConnect(ConnectProtocol.ToServer request) {
-        RoutingTable.Route route = setup.routes().current().route(request.virtualCluster());
-        if (route instanceof RoutingTable.To to) {
-            to.server().tell(request);
-        } else if (route instanceof RoutingTable.Nowhere nowhere) {
-            refuse(request, nowhere.name());
-        } else if (route == RoutingTable.Drained.INSTANCE) {
-            request.replyTo().tell(ConnectProtocol.Refused.DRAINING);
-        } else if (route instanceof RoutingTable.Wait) {
-            waiting.add(request);
-            if (!timers.isTimerActive(WAITED)) {
-                timers.startSingleTimer(WAITED, setup.defaultWait().get());
+        switch (setup.routes().current().route(request.virtualCluster())) {
+            case RoutingTable.To(var server) -> server.tell(request);
+            case RoutingTable.Nowhere(String name) -> refuse(request, name);
+            case RoutingTable.Drained _ -> request.replyTo().tell(ConnectProtocol.Refused.DRAINING);
+            case RoutingTable.Wait _ -> {
+                waiting.add(request);
+                if (!timers.isTimerActive(WAITED)) {
+                    timers.startSingleTimer(WAITED, setup.defaultWait().get());
+                }
             }
         }
         return this;

@@ -130,12 +130,13 @@ public final class StatusService extends AbstractBehavior<StatusService.Command>
         Optional<SqlError> refusal = refusal(question.tenant(), local.request());
         if (refusal.isPresent()) {
             answer(question, new StatusReply.Failed(refusal.get()));
-        } else if (local.request() instanceof StatusRequest.ToNode request) {
-            askNode(question, request);
-        } else if (local.request() instanceof StatusRequest.SetStanding set) {
-            setStanding(question, set);
-        } else {
-            answer(question, new StatusReply.Nodes(setup.table().nodes()));
+            return this;
+        }
+        switch (local.request()) {
+            case StatusRequest.ToNode request -> askNode(question, request);
+            case StatusRequest.SetStanding set -> setStanding(question, set);
+            case StatusRequest.ListNodes _ ->
+                answer(question, new StatusReply.Nodes(setup.table().nodes()));
         }
         return this;
     }
@@ -191,14 +192,18 @@ public final class StatusService extends AbstractBehavior<StatusService.Command>
         Optional<SqlError> refusal = refusal(peer.tenant(), peer.request());
         if (refusal.isPresent()) {
             peer.replyTo().tell(new PeerReply(peer.id(), new StatusReply.Failed(refusal.get())));
-        } else if (peer.request() instanceof StatusRequest.ToServer request) {
-            serving.put(++lastId, peer);
-            setup.virtualClusters()
-                    .tell(new VirtualClusters.AskSessions(
-                            peer.tenant(),
-                            new TenantServerProtocol.AskSessions(lastId, request, fromServers)));
-        } else if (peer.request() instanceof StatusRequest.Drain) {
-            drain(peer);
+            return this;
+        }
+        switch (peer.request()) {
+            case StatusRequest.ToServer request -> {
+                serving.put(++lastId, peer);
+                setup.virtualClusters()
+                        .tell(new VirtualClusters.AskSessions(
+                                peer.tenant(),
+                                new TenantServerProtocol.AskSessions(
+                                        lastId, request, fromServers)));
+            }
+            case StatusRequest.Drain _ -> drain(peer);
         }
         return this;
     }

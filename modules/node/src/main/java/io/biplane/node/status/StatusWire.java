@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
@@ -16,7 +17,6 @@ import io.biplane.sqlserver.status.StatusRequest;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Codecs of the requests that status services pass to each other. */
 public final class StatusWire {
@@ -41,10 +41,11 @@ public final class StatusWire {
                 .varint(message.id())
                 .varint(message.tenant().value())
                 .varint(message.request().node().value());
-        if (message.request() instanceof StatusRequest.Cancel cancel) {
-            out.u8(CANCEL).constant(cancel.work()).text(cancel.id());
-        } else {
-            out.u8(message.request() instanceof StatusRequest.ListSessions ? LIST : DRAIN);
+        switch (message.request()) {
+            case StatusRequest.ListSessions _ -> out.u8(LIST);
+            case StatusRequest.Cancel(var _, var work, String id) ->
+                out.u8(CANCEL).constant(work).text(id);
+            case StatusRequest.Drain _ -> out.u8(DRAIN);
         }
     }
 
@@ -67,14 +68,13 @@ public final class StatusWire {
 
     private static void write(StatusService.PeerReply message, WireWriter out) {
         out.varint(message.id());
-        if (message.reply() instanceof StatusReply.Sessions list) {
-            out.u8(LIST).varint(list.sessions().size());
-            list.sessions().forEach(session -> write(session, out));
-        } else if (message.reply() instanceof StatusReply.Draining draining) {
-            out.u8(DRAIN).varint(draining.remaining());
-        } else {
-            // A list of nodes is never passed to a peer.
-            ErrorCodec.write(out.u8(FAILED), ((StatusReply.Failed) message.reply()).error());
+        switch (message.reply()) {
+            case StatusReply.Sessions(var sessions) ->
+                out.u8(LIST).list(sessions, session -> write(session, out));
+            case StatusReply.Draining(long remaining) -> out.u8(DRAIN).varint(remaining);
+            case StatusReply.Failed(var error) -> ErrorCodec.write(out.u8(FAILED), error);
+            case StatusReply.Nodes _ ->
+                throw new InvariantViolation("a list of nodes is never passed to a peer");
         }
     }
 
@@ -82,10 +82,7 @@ public final class StatusWire {
         long id = in.varint();
         int kind = in.u8();
         StatusReply reply = switch (kind) {
-            case LIST ->
-                new StatusReply.Sessions(Stream.generate(() -> readSession(in))
-                        .limit(in.count(1))
-                        .toList());
+            case LIST -> new StatusReply.Sessions(in.list(() -> readSession(in)));
             case DRAIN -> new StatusReply.Draining(in.varint());
             case FAILED -> new StatusReply.Failed(ErrorCodec.read(in));
             default -> throw unknown(kind);

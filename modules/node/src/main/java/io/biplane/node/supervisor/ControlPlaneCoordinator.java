@@ -8,9 +8,11 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
+import io.biplane.base.async.Backoff;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.trace.TraceName;
@@ -53,8 +55,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     /** Source: docs/reference/virtual-clusters.md §4: limit 10 min, back-off up to 10 s. */
     private static final long STOP_LIMIT_NANOS = 600_000_000_000L;
 
-    private static final long STOP_BACKOFF_FIRST_NANOS = 100_000_000L;
-    private static final long STOP_BACKOFF_LONGEST_NANOS = 10_000_000_000L;
+    private static final Backoff STOP_BACKOFF =
+            Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(10));
 
     private final TimerScheduler<Command> timers;
     private final Setup setup;
@@ -98,7 +100,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     record Late(long round) implements Command {}
 
     @TraceName("control-coordinator.again")
-    record Again(CoordinatorClient.Question question, long backoffNanos, long untilNanos)
+    record Again(CoordinatorClient.Question question, int attempt, long untilNanos)
             implements Command {}
 
     @TraceName("control-coordinator.bumped")
@@ -219,30 +221,31 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
 
     private Behavior<Command> onFromStatement(FromStatement message) {
         CoordinatorClient.Question question = message.question();
-        CoordinatorPort.Request request = question.request();
-        if (request == CoordinatorPort.RefreshSystem.INSTANCE) {
-            refresh(question, TenantId.SYSTEM);
-        } else if (request == CoordinatorPort.RefreshOwn.INSTANCE
-                || request instanceof CoordinatorPort.WaitForOneVersion) {
-            refresh(question, question.tenant());
-        } else if (request == CoordinatorPort.ReadSettings.INSTANCE) {
-            readSettings(question, new PeerRequest.RefreshNode());
-        } else if (request == CoordinatorPort.WaitForSetting.INSTANCE) {
-            waitForSetting(question);
-        } else if (request instanceof CoordinatorPort.RaiseStorageVersion raise) {
-            askAll(question, new PeerRequest.Bump(raise.to()));
-        } else if (request instanceof CoordinatorPort.ValidateStorageVersion validate) {
-            askAll(question, new PeerRequest.Validate(validate.to()));
-        } else if (request instanceof CoordinatorPort.ReachServers reach) {
-            ask(
-                    question,
-                    reach.nodes(),
-                    new PeerRequest.IsUp(question.tenant()),
-                    setup.versionLimit(),
-                    (missing, down) -> answer(question, refusal(missing, new TreeMap<>())));
-        } else if (request instanceof CoordinatorPort.AwaitStopped) {
-            long untilNanos = setup.services().monotonicNanos() + STOP_LIMIT_NANOS;
-            awaitStopped(new Again(question, STOP_BACKOFF_FIRST_NANOS, untilNanos));
+        switch (question.request()) {
+            case CoordinatorPort.RefreshSystem _ -> refresh(question, TenantId.SYSTEM);
+            case CoordinatorPort.RefreshOwn _, CoordinatorPort.WaitForOneVersion _ ->
+                refresh(question, question.tenant());
+            case CoordinatorPort.ReadSettings _ ->
+                readSettings(question, new PeerRequest.RefreshNode());
+            case CoordinatorPort.WaitForSetting _ -> waitForSetting(question);
+            case CoordinatorPort.RaiseStorageVersion(var to) ->
+                askAll(question, new PeerRequest.Bump(to));
+            case CoordinatorPort.ValidateStorageVersion(var to) ->
+                askAll(question, new PeerRequest.Validate(to));
+            case CoordinatorPort.ReachServers(List<NodeId> nodes) ->
+                ask(
+                        question,
+                        nodes,
+                        new PeerRequest.IsUp(question.tenant()),
+                        setup.versionLimit(),
+                        (missing, _) -> answer(question, refusal(missing, new TreeMap<>())));
+            case CoordinatorPort.AwaitStopped _ ->
+                awaitStopped(new Again(
+                        question, 1, setup.services().monotonicNanos() + STOP_LIMIT_NANOS));
+            case CoordinatorPort.AccessFile _,
+                    CoordinatorPort.Call _,
+                    CoordinatorPort.AskStatus _ ->
+                throw new InvariantViolation("not for the coordinator: " + question);
         }
         return this;
     }
@@ -320,14 +323,13 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         } else if (setup.services().monotonicNanos() >= again.untilNanos()) {
             answer(again.question(), Optional.of(StopCheck.TIMED_OUT));
         } else {
-            timers.startSingleTimer(
-                    again.question(), again, Duration.ofNanos(again.backoffNanos()));
+            timers.startSingleTimer(again.question(), again, STOP_BACKOFF.after(again.attempt()));
         }
     }
 
     private Behavior<Command> onAgain(Again again) {
-        long next = Math.min(2 * again.backoffNanos(), STOP_BACKOFF_LONGEST_NANOS);
-        awaitStopped(new Again(again.question(), next, again.untilNanos()));
+
+        awaitStopped(new Again(again.question(), again.attempt() + 1, again.untilNanos()));
         return this;
     }
 
@@ -415,25 +417,27 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     // ------------------------------------------------------------------ questions of peers
 
     private Behavior<Command> onPeerRequest(PeerRequest request) {
-        PeerRequest.Question question = request.question();
-        if (question instanceof PeerRequest.RefreshRows refresh) {
-            refreshOwn(request, refresh.tenant());
-        } else if (question instanceof PeerRequest.RefreshNode) {
-            setup.watch().tell(new ControlWatch.Refresh(await(request, 1), controlRead));
-        } else if (question instanceof PeerRequest.Validate validate) {
-            reply(request, VersionRules.refusalByNode(setup.binary(), validate.to()));
-        } else if (question instanceof PeerRequest.Bump bump) {
-            ActorRef<Command> self = getContext().getSelf();
-            // It may have been started with another binary since it was asked.
-            Optional<String> refusal = VersionRules.refusalByNode(setup.binary(), bump.to());
-            if (refusal.isPresent()) {
-                reply(request, refusal);
-            } else {
-                setup.raise().to(bump.to(), () -> self.tell(new Bumped(request)));
+        switch (request.question()) {
+            case PeerRequest.RefreshRows(TenantId tenant) -> refreshOwn(request, tenant);
+            case PeerRequest.RefreshNode() ->
+                setup.watch().tell(new ControlWatch.Refresh(await(request, 1), controlRead));
+            case PeerRequest.Validate validate -> {
+                reply(request, VersionRules.refusalByNode(setup.binary(), validate.to()));
             }
-        } else if (question instanceof PeerRequest.IsUp isUp) {
-            long id = await(request, 1);
-            tellServers(new VirtualClusters.AskServer(id, isUp.tenant(), serverAnswers), id);
+            case PeerRequest.Bump(var to) -> {
+                ActorRef<Command> self = getContext().getSelf();
+                // It may have been started with another binary since it was asked.
+                Optional<String> refusal = VersionRules.refusalByNode(setup.binary(), to);
+                if (refusal.isPresent()) {
+                    reply(request, refusal);
+                } else {
+                    setup.raise().to(to, () -> self.tell(new Bumped(request)));
+                }
+            }
+            case PeerRequest.IsUp(TenantId tenant) -> {
+                long id = await(request, 1);
+                tellServers(new VirtualClusters.AskServer(id, tenant, serverAnswers), id);
+            }
         }
         return this;
     }

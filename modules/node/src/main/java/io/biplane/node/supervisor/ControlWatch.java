@@ -111,7 +111,7 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
         waiting.clear();
         List<KvRequest> requests = new ArrayList<>(ControlRows.systemRequests());
         requests.add(spanConfigs.request());
-        kv.send(requests).then(reply -> onRead(reply, served));
+        kv.send(requests).then(reply -> onRead(reply, served)).detach();
     }
 
     private void onRead(BatchReply reply, List<Refresh> served) {

@@ -76,14 +76,17 @@ final class Joining {
             HostServices services,
             NodeMetadata memory,
             ActorContext<SystemClusterSupervisor.Command> context) {
-        if (answer instanceof JoinProtocol.Refused refused) {
-            services.emit(new NodeChange.BinaryRefused(services.hostName(), refused.reason()));
-            return Behaviors.stopped();
-        }
-        ClusterSeat seat = ((JoinProtocol.Joined) answer).seat();
-        services.emit(new NodeChange.NodeJoined(seat.node(), seat.cluster()));
-        memory.take(seat);
-        services.disk().sync(outcome -> context.getSelf().tell(new SeatSynced(outcome)));
-        return Behaviors.same();
+        return switch (answer) {
+            case JoinProtocol.Refused(String reason) -> {
+                services.emit(new NodeChange.BinaryRefused(services.hostName(), reason));
+                yield Behaviors.stopped();
+            }
+            case JoinProtocol.Joined(ClusterSeat seat) -> {
+                services.emit(new NodeChange.NodeJoined(seat.node(), seat.cluster()));
+                memory.take(seat);
+                services.disk().sync(outcome -> context.getSelf().tell(new SeatSynced(outcome)));
+                yield Behaviors.same();
+            }
+        };
     }
 }

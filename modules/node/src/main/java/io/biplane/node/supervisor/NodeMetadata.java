@@ -10,7 +10,6 @@ import io.biplane.node.join.ClusterSeat;
 import io.biplane.sqlserver.system.ControlState;
 import io.biplane.sqlserver.system.ControlStateCodec;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -86,18 +85,14 @@ final class NodeMetadata {
     private static List<NodeId> readTombstones(byte[] bytes) {
         ByteReader in = new ByteReader(bytes);
         in.version(FORMAT);
-        List<NodeId> nodes = new ArrayList<>();
-        for (int left = in.count(1); left > 0; left--) {
-            nodes.add(new NodeId(in.varint32()));
-        }
-        return nodes;
+        return in.list(() -> new NodeId(in.varint32()));
     }
 
     /** Remembers all that have left; durable with the next sync, which a heartbeat brings. */
     void rememberLeft(List<NodeId> nodes) {
         if (!nodes.equals(tombstones())) {
-            ByteWriter out = new ByteWriter(16).varint(FORMAT).varint(nodes.size());
-            nodes.forEach(node -> out.varint(node.value()));
+            ByteWriter out = new ByteWriter(16).varint(FORMAT);
+            out.list(nodes, node -> out.varint(node.value()));
             disk.records().write(TOMBSTONES, out.toBytes());
         }
     }

@@ -6,7 +6,6 @@ import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
@@ -47,7 +46,7 @@ public final class NodeWire {
                             .varint(answer.status())
                             .text(answer.reason())
                             .varint(answer.check()),
-                    in -> new Health.Answer(in.text(), in.varint32(), in.text(), checkOf(in))));
+                    in -> new Health.Answer(in.text(), in.varint32(), in.text(), in.varint32())));
 
     private static final int REFRESH_ROWS = 1;
     private static final int VALIDATE = 2;
@@ -63,18 +62,12 @@ public final class NodeWire {
     }
 
     private static void write(Question question, WireWriter out) {
-        if (question instanceof RefreshRows refresh) {
-            out.u8(REFRESH_ROWS).varint(refresh.tenant().value());
-        } else if (question instanceof Validate validate) {
-            out.u8(VALIDATE).clusterVersion(validate.to());
-        } else if (question instanceof Bump bump) {
-            out.u8(BUMP).clusterVersion(bump.to());
-        } else if (question instanceof IsUp isUp) {
-            out.u8(IS_UP).varint(isUp.tenant().value());
-        } else if (question instanceof RefreshNode) {
-            out.u8(REFRESH_NODE);
-        } else {
-            throw InvariantViolation.noCase(question);
+        switch (question) {
+            case RefreshRows(TenantId tenant) -> out.u8(REFRESH_ROWS).varint(tenant.value());
+            case Validate(var to) -> out.u8(VALIDATE).clusterVersion(to);
+            case Bump(var to) -> out.u8(BUMP).clusterVersion(to);
+            case IsUp(TenantId tenant) -> out.u8(IS_UP).varint(tenant.value());
+            case RefreshNode() -> out.u8(REFRESH_NODE);
         }
     }
 
@@ -110,10 +103,6 @@ public final class NodeWire {
 
     private static Health.Ready readReady(WireReader in) {
         ActorRef<Health.Answer> replyTo = in.ref();
-        return new Health.Ready(in.text(), checkOf(in), replyTo);
-    }
-
-    private static int checkOf(WireReader in) {
-        return in.atEnd() ? 0 : in.varint32();
+        return new Health.Ready(in.text(), in.varint32(), replyTo);
     }
 }

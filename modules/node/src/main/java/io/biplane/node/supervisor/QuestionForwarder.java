@@ -27,17 +27,26 @@ final class QuestionForwarder {
             ActorRef<StatusService.Command> status,
             Transport transport) {
         return Behaviors.receive((context, question) -> {
-            if (question.request() instanceof CoordinatorPort.AccessFile access) {
-                files.tell(new FileService.Local(question, access));
-            } else if (question.request() instanceof CoordinatorPort.Call call) {
-                context.getChild(CALLER)
-                        .map(ActorRef::<RpcCaller.Command>unsafeUpcast)
-                        .orElseGet(() -> context.spawn(RpcCaller.create(transport), CALLER))
-                        .tell(new RpcCaller.Local(question, call));
-            } else if (question.request() instanceof CoordinatorPort.AskStatus ask) {
-                status.tell(new StatusService.Local(question, ask.request()));
-            } else {
-                coordinator.tell(new ControlPlaneCoordinator.FromStatement(question));
+            switch (question.request()) {
+                case CoordinatorPort.AccessFile access ->
+                    files.tell(new FileService.Local(question, access));
+                case CoordinatorPort.Call call ->
+                    context.getChild(CALLER)
+                            .map(ActorRef::<RpcCaller.Command>unsafeUpcast)
+                            .orElseGet(() -> context.spawn(RpcCaller.create(transport), CALLER))
+                            .tell(new RpcCaller.Local(question, call));
+                case CoordinatorPort.AskStatus(var request) ->
+                    status.tell(new StatusService.Local(question, request));
+                case CoordinatorPort.RefreshSystem _,
+                        CoordinatorPort.RefreshOwn _,
+                        CoordinatorPort.ReadSettings _,
+                        CoordinatorPort.WaitForSetting _,
+                        CoordinatorPort.WaitForOneVersion _,
+                        CoordinatorPort.RaiseStorageVersion _,
+                        CoordinatorPort.ValidateStorageVersion _,
+                        CoordinatorPort.ReachServers _,
+                        CoordinatorPort.AwaitStopped _ ->
+                    coordinator.tell(new ControlPlaneCoordinator.FromStatement(question));
             }
             return Behaviors.same();
         });

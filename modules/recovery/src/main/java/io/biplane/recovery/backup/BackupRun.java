@@ -1,5 +1,6 @@
 package io.biplane.recovery.backup;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -91,38 +92,44 @@ final class BackupRun {
 
     /** Writes a piece as files of about {@link #fileBytes}, one after the other. */
     private Promise<Unit> export(Piece piece, Checkpoints checkpoints) {
-        List<KeyVersion> versions = new ArrayList<>();
-        return fill(piece.span(), plan.window(piece.tableId()), versions, fileBytes)
-                .flatMap(rest -> {
-                    Span span = new Span(
-                            piece.span().start(),
-                            rest.map(Span::start).orElse(piece.span().end()));
-                    return write(piece.tableId(), span, versions)
-                            .then(file -> state.finish(span, file))
-                            .flatMap(file -> checkpoints.step(rest.isEmpty()))
-                            .flatMap(saved -> rest.isEmpty()
-                                    ? Promise.done()
-                                    : export(new Piece(piece.tableId(), rest.get()), checkpoints));
-                });
+        return Async.pages(
+                piece.span(),
+                span -> exportFile(piece.tableId(), span)
+                        .flatMap(rest -> checkpoints.step(rest.isEmpty()).map(_ -> rest)));
     }
 
-    /** Adds pages to {@code versions} until they fill the room; returns the rest of the span. */
+    /** Writes the start of a span as one file; returns the rest of the span. */
+    private Promise<Optional<Span>> exportFile(long tableId, Span span) {
+        List<KeyVersion> versions = new ArrayList<>();
+        return fill(span, plan.window(tableId), versions).flatMap(rest -> {
+            Span covered = new Span(span.start(), rest.map(Span::start).orElse(span.end()));
+            return write(tableId, covered, versions)
+                    .then(file -> state.finish(covered, file))
+                    .map(_ -> rest);
+        });
+    }
+
+    /** Adds pages to {@code versions} until they fill a file; returns the rest of the span. */
     private Promise<Optional<Span>> fill(
-            Span span, BulkKv.Window window, List<KeyVersion> versions, int roomBytes) {
-        return job.control()
-                .bulk()
-                .exportPage(span, window, Math.min(roomBytes, BulkKv.PAGE_BYTES))
-                .flatMap(page -> {
-                    state.onExport(page);
-                    versions.addAll(page.versions());
-                    int left = roomBytes
-                            - page.versions().stream()
-                                    .mapToInt(KeyVersion::bytes)
-                                    .sum();
-                    return page.resume().isPresent() && left > 0
-                            ? fill(page.resume().get(), window, versions, left)
-                            : Promise.ready(page.resume());
-                });
+            Span span, BulkKv.Window window, List<KeyVersion> versions) {
+        record Rest(Span span, int roomBytes) {}
+        return Async.<Rest, Optional<Span>>loop(
+                new Rest(span, fileBytes),
+                rest -> job.control()
+                        .bulk()
+                        .exportPage(
+                                rest.span(), window, Math.min(rest.roomBytes(), BulkKv.PAGE_BYTES))
+                        .map(page -> {
+                            state.onExport(page);
+                            versions.addAll(page.versions());
+                            int left = rest.roomBytes()
+                                    - page.versions().stream()
+                                            .mapToInt(KeyVersion::bytes)
+                                            .sum();
+                            return page.resume().isPresent() && left > 0
+                                    ? Async.again(new Rest(page.resume().get(), left))
+                                    : Async.end(page.resume());
+                        }));
     }
 
     private Promise<Optional<DataFile>> write(long tableId, Span span, List<KeyVersion> versions) {

@@ -6,7 +6,6 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.DataFile;
-import io.biplane.recovery.format.Fields;
 import io.biplane.recovery.progress.SpanSet;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.record.JobRecord;
@@ -66,7 +65,7 @@ final class BackupState {
         return Optional.of(new BackupState(
                 in.text(),
                 SpanSet.read(in),
-                Fields.readList(in, () -> DataFile.read(in)),
+                in.list(() -> DataFile.read(in)),
                 in.timestamp(),
                 Counts.read(in),
                 in.bool()));
@@ -75,7 +74,7 @@ final class BackupState {
     byte[] encode() {
         ByteWriter out = new ByteWriter(256).varint(FORMAT).text(folder);
         done.write(out);
-        Fields.writeList(out, files, file -> file.write(out));
+        out.list(files, file -> file.write(out));
         out.timestamp(gcThreshold);
         counts.write(out);
         return out.bool(isCompleting).toBytes();

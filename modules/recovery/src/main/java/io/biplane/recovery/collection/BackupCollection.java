@@ -1,5 +1,6 @@
 package io.biplane.recovery.collection;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
@@ -111,18 +112,18 @@ public final class BackupCollection {
                 .flatMap(full -> backupsIn(INCREMENTALS + full + "/").flatMap(incrementals -> {
                     List<String> folders = new ArrayList<>(List.of(full));
                     folders.addAll(incrementals);
-                    return readUntil(folders.iterator(), isEnough, new ArrayList<>());
+                    return readUntil(folders.iterator(), isEnough);
                 }));
     }
 
-    private Promise<List<Layer>> readUntil(
-            Iterator<String> folders, Predicate<Manifest> isEnough, List<Layer> read) {
-        return layer(folders.next()).flatMap(layer -> {
-            read.add(layer);
-            return folders.hasNext() && !isEnough.test(layer.manifest())
-                    ? readUntil(folders, isEnough, read)
-                    : Promise.ready(read);
-        });
+    private Promise<List<Layer>> readUntil(Iterator<String> folders, Predicate<Manifest> isEnough) {
+        List<Layer> read = new ArrayList<>();
+        return Async.during(
+                        () -> folders.hasNext()
+                                && (read.isEmpty()
+                                        || !isEnough.test(read.getLast().manifest())),
+                        () -> layer(folders.next()).then(read::add))
+                .map(_ -> read);
     }
 
     private Promise<String> folderOf(String subdirectory) {
@@ -160,18 +161,19 @@ public final class BackupCollection {
     public Promise<Chain> chain(Layer last, List<Layer> known) {
         TreeMap<String, Layer> byFolder = new TreeMap<>();
         known.forEach(layer -> byFolder.put(layer.folder(), layer));
-        return extend(new ArrayDeque<>(List.of(last)), byFolder);
+        Deque<Layer> chain = new ArrayDeque<>(List.of(last));
+        return Async.during(
+                        () -> !chain.getFirst().manifest().isFull(),
+                        () -> previous(chain.getFirst(), byFolder).then(chain::addFirst))
+                .map(_ -> new Chain(List.copyOf(chain)));
     }
 
-    private Promise<Chain> extend(Deque<Layer> chain, Map<String, Layer> known) {
-        Layer first = chain.getFirst();
+    private Promise<Layer> previous(Layer first, Map<String, Layer> known) {
         Manifest manifest = first.manifest();
-        if (manifest.isFull()) {
-            return Promise.ready(new Chain(List.copyOf(chain)));
-        }
+
         Layer cached = known.get(manifest.previous());
         return (cached == null ? layer(manifest.previous()) : Promise.ready(cached))
-                .flatMap(previous -> {
+                .then(previous -> {
                     if (!previous.manifest().end().equals(manifest.start())
                             || !previous.manifest()
                                     .coverage()
@@ -181,8 +183,6 @@ public final class BackupCollection {
                                 describe(first.folder() + MANIFEST),
                                 "it does not continue the backup " + previous.folder());
                     }
-                    chain.addFirst(previous);
-                    return extend(chain, known);
                 });
     }
 
@@ -226,17 +226,14 @@ public final class BackupCollection {
      */
     public Promise<String> claimFolder(String full, Timestamp end) {
         Instant time = Instant.EPOCH.plusNanos(end.wallNanos());
-        return claim(
-                full.isEmpty()
-                        ? FULL_FOLDER.format(time)
-                        : INCREMENTALS + full + "/" + INCREMENTAL_FOLDER.format(time),
-                1);
-    }
-
-    private Promise<String> claim(String name, int number) {
-        String folder = number == 1 ? name : name + "-" + number;
-        return storage.writeIfAbsent(folder + LOCK, Bytes.wrap(new byte[0]))
-                .flatMap(isFree -> isFree ? Promise.ready(folder) : claim(name, number + 1));
+        String name = full.isEmpty()
+                ? FULL_FOLDER.format(time)
+                : INCREMENTALS + full + "/" + INCREMENTAL_FOLDER.format(time);
+        return Async.<Integer, String>loop(1, number -> {
+            String folder = number == 1 ? name : name + "-" + number;
+            return storage.writeIfAbsent(folder + LOCK, Bytes.wrap(new byte[0]))
+                    .map(isFree -> isFree ? Async.end(folder) : Async.again(number + 1));
+        });
     }
 
     /** Writes a data file into a claimed folder. */

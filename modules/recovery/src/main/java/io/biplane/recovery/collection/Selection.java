@@ -1,6 +1,5 @@
 package io.biplane.recovery.collection;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query;
@@ -43,34 +42,33 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
             databases.put(database.id(), database);
             catalog.tables(database.id()).forEach(table -> tables.put(table.id(), table));
         };
-        if (targets instanceof BackupStatement.Databases named) {
-            named.names().forEach(name -> addDatabase.accept(database(catalog, name)));
-        } else if (targets instanceof BackupStatement.Tables named) {
-            for (BackupStatement.TablePattern pattern : named.patterns()) {
-                if (!pattern.isWildcard()) {
-                    addWithNeeds(table(pattern.name(), catalog, path), catalog, tables);
-                    continue;
-                }
-                DatabaseDescriptor database = databaseOf(pattern.name(), catalog, current);
-                String schema = TableNames.schema(catalog, current, Optional.of(pattern.name()))
-                        .name();
-                boolean isWhole = TableNames.isDatabaseAlone(
-                                catalog, current, pattern.name().parts())
-                        || catalog.objects(database.id(), ObjectType.SCHEMA).isEmpty();
-                if (isWhole) {
-                    addDatabase.accept(database);
-                } else {
-                    catalog.tables(database.id(), schema)
-                            .forEach(table -> addWithNeeds(table, catalog, tables));
+        switch (targets) {
+            case BackupStatement.Databases(var names) ->
+                names.forEach(name -> addDatabase.accept(database(catalog, name)));
+            case BackupStatement.Tables(var patterns) -> {
+                for (BackupStatement.TablePattern pattern : patterns) {
+                    if (!pattern.isWildcard()) {
+                        addWithNeeds(table(pattern.name(), catalog, path), catalog, tables);
+                        continue;
+                    }
+                    DatabaseDescriptor database = databaseOf(pattern.name(), catalog, current);
+                    String schema = TableNames.schema(catalog, current, Optional.of(pattern.name()))
+                            .name();
+                    boolean isWhole = TableNames.isDatabaseAlone(
+                                    catalog, current, pattern.name().parts())
+                            || catalog.objects(database.id(), ObjectType.SCHEMA).isEmpty();
+                    if (isWhole) {
+                        addDatabase.accept(database);
+                    } else {
+                        catalog.tables(database.id(), schema)
+                                .forEach(table -> addWithNeeds(table, catalog, tables));
+                    }
                 }
             }
-        } else if (targets instanceof BackupStatement.OwnCluster
-                || targets instanceof BackupStatement.VirtualCluster) {
-            catalog.databases().stream()
-                    .filter(database -> !database.equals(DatabaseDescriptor.SYSTEM))
-                    .forEach(addDatabase);
-        } else {
-            throw InvariantViolation.noCase(targets);
+            case BackupStatement.OwnCluster _, BackupStatement.VirtualCluster _ ->
+                catalog.databases().stream()
+                        .filter(database -> !database.equals(DatabaseDescriptor.SYSTEM))
+                        .forEach(addDatabase);
         }
         return new Selection(List.copyOf(databases.values()), List.copyOf(tables.values()));
     }

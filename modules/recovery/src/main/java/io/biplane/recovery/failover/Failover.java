@@ -1,5 +1,6 @@
 package io.biplane.recovery.failover;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
@@ -89,10 +90,10 @@ public final class Failover {
                         transaction -> activate(transaction, retentionJob)));
     }
 
-    /** Nothing waits for the reply. A producer that is not reached expires by itself. */
     private void completeProducer() {
         new SourceClient(context, SourceUri.parse(plan.sourceUri()), state.sourceAddresses())
-                .complete(plan.streamId(), true);
+                .complete(plan.streamId(), true)
+                .ignoreFailure("a producer that is not reached expires by itself");
     }
 
     /**
@@ -100,11 +101,13 @@ public final class Failover {
      * in the future. A read below it would miss rows, and a failback would miss a write below it.
      */
     private Promise<Unit> awaitClocks() {
+        return Async.during(
+                () -> aheadNanos() >= 0, () -> job.sleep(Duration.ofNanos(aheadNanos() + 1)));
+    }
+
+    private long aheadNanos() {
         long slowestNanos = job.services().wallNanos() - job.kv().maxOffsetNanos();
-        long aheadNanos = state.failoverTime().wallNanos() - slowestNanos;
-        return aheadNanos < 0
-                ? Promise.done()
-                : job.sleep(Duration.ofNanos(aheadNanos + 1)).flatMap(woken -> awaitClocks());
+        return state.failoverTime().wallNanos() - slowestNanos;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.biplane.recovery.failover;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -18,6 +19,7 @@ import io.biplane.sqlserver.record.SystemTables;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -68,7 +70,7 @@ final class Reversion {
 
     private Promise<Unit> revertPiece(Span piece) {
         return forgetInstances(piece)
-                .flatMap(forgotten -> revertFrom(piece))
+                .andThen(() -> Async.pages(piece, this::revertPage))
                 .then(reverted -> report(rangesLeft - 1));
     }
 
@@ -83,13 +85,12 @@ final class Reversion {
                 : Promise.done();
     }
 
-    private Promise<Unit> revertFrom(Span span) {
+    private Promise<Optional<Span>> revertPage(Span span) {
         // An initial scan copies only the rows that are live at its time.
         Timestamp historyFrom = plan.isFailback() ? Timestamp.ZERO : plan.start();
         return job.control().bulk().revertPage(span, to, historyFrom, epoch).flatMap(rest -> {
             done.add(new Span(span.start(), rest.map(Span::start).orElse(span.end())));
-            return saveIfDue()
-                    .flatMap(saved -> rest.map(this::revertFrom).orElseGet(() -> Promise.done()));
+            return saveIfDue().map(_ -> rest);
         });
     }
 

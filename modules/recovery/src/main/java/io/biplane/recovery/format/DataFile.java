@@ -62,11 +62,11 @@ public record DataFile(long digest, long tableId, Span span, Counts counts) {
 
     public void write(ByteWriter out) {
         out.i64(digest).varint(tableId);
-        Fields.writeSpan(out, span);
+        out.varSpan(span);
         counts.write(out);
     }
 
     public static DataFile read(ByteReader in) {
-        return new DataFile(in.i64(), in.varint(), Fields.readSpan(in), Counts.read(in));
+        return new DataFile(in.i64(), in.varint(), in.varSpan(), Counts.read(in));
     }
 }

@@ -55,7 +55,7 @@ public record Manifest(
             coverage.write(out);
             out.text(previous).timestamp(start).timestamp(end).bool(revisionsFrom.isPresent());
             revisionsFrom.ifPresent(out::timestamp);
-            Fields.writeList(out, files, file -> file.write(out));
+            out.list(files, file -> file.write(out));
             Versions.write(out, metadata);
         });
     }
@@ -73,7 +73,7 @@ public record Manifest(
                     in.timestamp(),
                     in.timestamp(),
                     in.bool() ? Optional.of(in.timestamp()) : Optional.empty(),
-                    Fields.readList(in, () -> DataFile.read(in)),
+                    in.list(() -> DataFile.read(in)),
                     Versions.read(in));
             manifest.check();
             return manifest;

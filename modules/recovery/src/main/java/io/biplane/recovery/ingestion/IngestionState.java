@@ -5,7 +5,6 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.feed.Frontier;
-import io.biplane.recovery.format.Fields;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.time.Duration;
@@ -176,8 +175,8 @@ public record IngestionState(
                 .timestamp(retainedTime)
                 .timestamp(failoverTime)
                 .varint(retention.toNanos());
-        Fields.writeList(out, sourceAddresses, out::text);
-        Fields.writeList(out, reverted, span -> Fields.writeSpan(out, span));
+        out.list(sourceAddresses, out::text);
+        out.list(reverted, out::varSpan);
         return out.text(error).toBytes();
     }
 
@@ -191,8 +190,8 @@ public record IngestionState(
                 in.timestamp(),
                 in.timestamp(),
                 Duration.ofNanos(in.varint()),
-                Fields.readList(in, in::text),
-                Fields.readList(in, () -> Fields.readSpan(in)),
+                in.list(in::text),
+                in.list(in::varSpan),
                 in.text());
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.recovery.processor;
 
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -101,11 +102,14 @@ final class Processor {
         if (hasNews) {
             answerPull();
         } else {
-            context.timers().sleep(PULL_WAIT).then(woken -> {
-                if (!answer.isComplete()) {
-                    answerPull();
-                }
-            });
+            context.timers()
+                    .sleep(PULL_WAIT)
+                    .then(woken -> {
+                        if (!answer.isComplete()) {
+                            answerPull();
+                        }
+                    })
+                    .detach();
         }
         return answer;
     }
@@ -164,11 +168,14 @@ final class Processor {
 
     private <T> void whenDone(Promise<T> step, Consumer<T> next) {
         step.onComplete(outcome -> {
-            if (outcome instanceof Promise.Failure<T> failed) {
-                stop(SqlError.from(failed.error()));
-            } else if (failure.isEmpty()) {
-                next.accept(((Promise.Success<T>) outcome).value());
-                advance();
+            switch (outcome) {
+                case Promise.Failure<T>(Problem error) -> stop(SqlError.from(error));
+                case Promise.Success<T>(T value) -> {
+                    if (failure.isEmpty()) {
+                        next.accept(value);
+                        advance();
+                    }
+                }
             }
         });
     }

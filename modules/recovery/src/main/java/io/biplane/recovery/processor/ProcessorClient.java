@@ -53,9 +53,10 @@ public final class ProcessorClient {
         return frontier(request(Operation.PULL, id));
     }
 
-    /** Does not wait. A processor that misses it stops when it is no longer pulled. */
+    /** Does not wait. */
     public void stop(long id) {
-        call(request(Operation.STOP, id), PING_TIMEOUT);
+        call(request(Operation.STOP, id), PING_TIMEOUT)
+                .ignoreFailure("a processor stops when it is no longer pulled");
     }
 
     private static ByteWriter request(Operation operation, long id) {

@@ -1,5 +1,6 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
@@ -37,26 +38,17 @@ public final class ProducerJob implements JobType {
 
     @Override
     public Promise<JobEnd> resume(JobContext job) {
-        Promise<JobEnd> end = Promise.pending();
-        watch(job, end);
-        return end;
+        return Async.<Unit, JobEnd>loop(
+                Unit.UNIT,
+                _ -> check(job)
+                        .flatMap(end -> end.isPresent()
+                                ? Promise.ready(Async.end(end.get()))
+                                : job.sleep(checkInterval(job)).map(Async::again)));
     }
 
-    /** Completes {@code end} directly, since a chain of promises would grow with the job's age. */
-    private static void watch(JobContext job, Promise<JobEnd> end) {
-        check(job).onComplete(outcome -> {
-            if (outcome instanceof Promise.Failure<Optional<JobEnd>> failure) {
-                end.fail(failure.error());
-                return;
-            }
-            Duration interval = Collections.max(List.of(
-                    CHECK_INTERVAL.in(job.control().server().settings()), CHECK_INTERVAL_MIN));
-            ((Promise.Success<Optional<JobEnd>>) outcome)
-                    .value()
-                    .ifPresentOrElse(
-                            end::complete,
-                            () -> job.sleep(interval).then(woken -> watch(job, end)));
-        });
+    private static Duration checkInterval(JobContext job) {
+        return Collections.max(
+                List.of(CHECK_INTERVAL.in(job.control().server().settings()), CHECK_INTERVAL_MIN));
     }
 
     private static Promise<Optional<JobEnd>> check(JobContext job) {

@@ -1,7 +1,6 @@
 package io.biplane.recovery.producer;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.recovery.source.SourceCodec;
 import io.biplane.recovery.source.SourceRequest;
@@ -30,52 +29,52 @@ public final class ProducerService implements RpcService {
 
     private record Requests(StreamLogins logins, Subscriptions subscriptions) {
         Promise<Bytes> handle(SourceRequest request) {
-            if (request instanceof SourceRequest.Pull pull) {
-                return subscriptions.pull(pull).map(reply -> SourceCodec.bytes(reply::write));
-            }
-            if (request instanceof SourceRequest.Unsubscribe unsubscribe) {
-                subscriptions.close(unsubscribe.subscription());
-                return Promise.ready(NOTHING);
-            }
-            if (request instanceof SourceRequest.Login login) {
-                return logins.logIn(login.user(), login.password())
-                        .flatMap(user -> login.request() instanceof SourceRequest.Ping
-                                ? Promise.ready(NOTHING)
-                                : SystemPrivileges.require(user, SystemPrivilege.REPLICATIONSOURCE)
-                                        .flatMap(allowed -> handle(user, login.request())));
-            }
-            throw new InvariantViolation("a request without a login: " + request);
+            return switch (request) {
+                case SourceRequest.Pull pull ->
+                    subscriptions.pull(pull).map(reply -> SourceCodec.bytes(reply::write));
+                case SourceRequest.Unsubscribe(long subscription) -> {
+                    subscriptions.close(subscription);
+                    yield Promise.ready(NOTHING);
+                }
+                case SourceRequest.Login(
+                        String name,
+                        String password,
+                        SourceRequest.OfUser inner) ->
+                    logins.logIn(name, password)
+                            .flatMap(user ->
+                                    authorize(user, inner).andThen(() -> handle(user, inner)));
+            };
         }
 
-        private Promise<Bytes> handle(ControlContext user, SourceRequest request) {
+        private static Promise<?> authorize(ControlContext user, SourceRequest.OfUser request) {
+            return request instanceof SourceRequest.Ping
+                    ? Promise.done()
+                    : SystemPrivileges.require(user, SystemPrivilege.REPLICATIONSOURCE);
+        }
+
+        private Promise<Bytes> handle(ControlContext user, SourceRequest.OfUser request) {
             StreamPlanner planner = new StreamPlanner(user);
             ProducerJobs jobs = new ProducerJobs(user);
-            if (request instanceof SourceRequest.Describe describe) {
-                return planner.describe(describe.tenant())
-                        .map(tenant -> SourceCodec.bytes(tenant::write));
-            }
-            if (request instanceof SourceRequest.Create create) {
-                return planner.create(create).map(stream -> SourceCodec.bytes(stream::write));
-            }
-            if (request instanceof SourceRequest.Plan plan) {
-                return jobs.tenantOf(plan.stream())
-                        .flatMap(planner::plan)
-                        .map(planned -> SourceCodec.bytes(planned::write));
-            }
-            if (request instanceof SourceRequest.Heartbeat heartbeat) {
-                return jobs.heartbeat(heartbeat.stream(), heartbeat.retained())
-                        .map(status -> SourceCodec.bytes(status::write));
-            }
-            if (request instanceof SourceRequest.Complete complete) {
-                return jobs.complete(complete.stream(), complete.isSuccessful())
-                        .map(done -> NOTHING);
-            }
-            if (request instanceof SourceRequest.Subscribe subscribe) {
-                return jobs.tenantOf(subscribe.stream())
-                        .map(tenant -> subscriptions.open(tenant, subscribe))
-                        .map(id -> SourceCodec.bytes(out -> out.varint(id)));
-            }
-            throw InvariantViolation.noCase(request);
+            return switch (request) {
+                case SourceRequest.Ping _ -> Promise.ready(NOTHING);
+                case SourceRequest.Describe(String name) ->
+                    planner.describe(name).map(tenant -> SourceCodec.bytes(tenant::write));
+                case SourceRequest.Create create ->
+                    planner.create(create).map(stream -> SourceCodec.bytes(stream::write));
+                case SourceRequest.Plan(long stream) ->
+                    jobs.tenantOf(stream)
+                            .flatMap(planner::plan)
+                            .map(planned -> SourceCodec.bytes(planned::write));
+                case SourceRequest.Heartbeat(long stream, var retained) ->
+                    jobs.heartbeat(stream, retained)
+                            .map(status -> SourceCodec.bytes(status::write));
+                case SourceRequest.Complete(long stream, boolean isSuccessful) ->
+                    jobs.complete(stream, isSuccessful).map(_ -> NOTHING);
+                case SourceRequest.Subscribe subscribe ->
+                    jobs.tenantOf(subscribe.stream())
+                            .map(tenant -> subscriptions.open(tenant, subscribe))
+                            .map(id -> SourceCodec.bytes(out -> out.varint(id)));
+            };
         }
     }
 }

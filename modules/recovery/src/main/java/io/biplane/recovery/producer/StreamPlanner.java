@@ -1,5 +1,6 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
@@ -22,6 +23,7 @@ import io.biplane.recovery.source.StreamPlan;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.context.CoordinatorPort;
@@ -70,22 +72,18 @@ final class StreamPlanner {
         return context.coordinator()
                 .ask(CoordinatorPort.ReadSettings.INSTANCE)
                 .then(read -> check(request.standbyVersion()))
-                .flatMap(checked -> Transactions.run(
-                        context.kv(),
-                        transaction -> TenantData.findReady(
-                                        transaction, new TenantSpec.ByName(request.tenant()))
-                                .flatMap(tenant -> startTime(tenant.id(), request.start())
-                                        .map(start -> {
-                                            new ProducerJobs(context)
-                                                    .createStream(
-                                                            transaction,
-                                                            id,
-                                                            tenant,
-                                                            start,
-                                                            request.window());
-                                            return new SourceStream(id, start, describe(tenant));
-                                        }))))
-                .then(stream -> jobs.notifyServers());
+                .andThen(() -> Transactions.run(
+                        context.kv(), transaction -> addJob(transaction, id, request)))
+                .then(_ -> jobs.notifyServers());
+    }
+
+    private Promise<SourceStream> addJob(
+            KvTransaction transaction, long id, SourceRequest.Create request) {
+        return TenantData.findReady(transaction, new TenantSpec.ByName(request.tenant()))
+                .flatMap(tenant -> startTime(tenant.id(), request.start())
+                        .then(start -> new ProducerJobs(context)
+                                .createStream(transaction, id, tenant, start, request.window()))
+                        .map(start -> new SourceStream(id, start, describe(tenant))));
     }
 
     private void check(ClusterVersion standbyVersion) {
@@ -121,12 +119,13 @@ final class StreamPlanner {
     }
 
     Promise<StreamPlan> plan(TenantId tenant) {
-        return eachRange(
-                        tenant,
-                        range -> context.ranges()
-                                .send(new KvRequest.RangeStats(range.start()))
-                                .map(info -> ((KvResponse.RangeInfo) info).leaseholder()))
-                .map(leaseholders -> plan(tenant, leaseholders));
+        return eachRange(tenant, this::leaseholder).map(leaseholders -> plan(tenant, leaseholders));
+    }
+
+    private Promise<NodeId> leaseholder(Span range) {
+        return context.ranges()
+                .send(new KvRequest.RangeStats(range.start()))
+                .map(info -> ((KvResponse.RangeInfo) info).leaseholder());
     }
 
     /** @param leaseholders by the first key of each range */
@@ -163,15 +162,11 @@ final class StreamPlanner {
         return context.ranges().descriptors(tables).flatMap(ranges -> {
             TreeSet<Key> borders = new TreeSet<>();
             ranges.forEach(range -> borders.add(range.span().start()));
-            Promise<TreeMap<Key, T>> all = Promise.ready(new TreeMap<>());
-            for (Span part : SpanSet.cut(tables, borders)) {
-                Promise<T> asked = ask.apply(part);
-                all = all.flatMap(answers -> asked.map(answer -> {
-                    answers.put(part.start(), answer);
-                    return answers;
-                }));
-            }
-            return all;
+            TreeMap<Key, T> answers = new TreeMap<>();
+            List<Promise<T>> asked = SpanSet.cut(tables, borders).stream()
+                    .map(part -> ask.apply(part).then(answer -> answers.put(part.start(), answer)))
+                    .toList();
+            return Async.each(asked, answer -> answer).map(_ -> answers);
         });
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.recovery.producer;
 
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.host.HostServices;
@@ -105,12 +106,13 @@ final class Subscription {
         boolean isScan = reader.resolved().isZero();
         reader.next().onComplete(outcome -> {
             isReading = false;
-            if (outcome instanceof Promise.Success<FeedEvents> events) {
-                outbox.add(events.value().versions(), events.value().resolved());
-                hasScanned |= isScan;
-                advance();
-            } else {
-                end(SqlError.from(((Promise.Failure<FeedEvents>) outcome).error()));
+            switch (outcome) {
+                case Promise.Success(FeedEvents events) -> {
+                    outbox.add(events.versions(), events.resolved());
+                    hasScanned |= isScan;
+                    advance();
+                }
+                case Promise.Failure(Problem error) -> end(SqlError.from(error));
             }
         });
     }
@@ -160,7 +162,10 @@ final class Subscription {
     private void wakeAt(long atNanos, long nowNanos) {
         if (wakeAtNanos <= nowNanos || atNanos < wakeAtNanos) {
             wakeAtNanos = atNanos;
-            context.timers().sleep(Duration.ofNanos(atNanos - nowNanos)).then(woken -> advance());
+            context.timers()
+                    .sleep(Duration.ofNanos(atNanos - nowNanos))
+                    .then(woken -> advance())
+                    .detach();
         }
     }
 }

@@ -73,7 +73,10 @@ final class Subscriptions {
         if (leftNanos <= 0) {
             close(id);
         } else {
-            context.timers().sleep(Duration.ofNanos(leftNanos)).then(woken -> closeWhenIdle(id));
+            context.timers()
+                    .sleep(Duration.ofNanos(leftNanos))
+                    .then(woken -> closeWhenIdle(id))
+                    .detach();
         }
     }
 }

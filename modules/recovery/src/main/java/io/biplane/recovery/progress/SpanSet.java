@@ -4,7 +4,6 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
-import io.biplane.recovery.format.Fields;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -69,12 +68,12 @@ public final class SpanSet {
     }
 
     public void write(ByteWriter out) {
-        Fields.writeList(out, spans(), span -> Fields.writeSpan(out, span));
+        out.list(spans(), out::varSpan);
     }
 
     public static SpanSet read(ByteReader in) {
         SpanSet set = new SpanSet();
-        Fields.readList(in, () -> Fields.readSpan(in)).forEach(set::add);
+        in.list(in::varSpan).forEach(set::add);
         return set;
     }
 }

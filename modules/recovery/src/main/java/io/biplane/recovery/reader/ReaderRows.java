@@ -1,5 +1,6 @@
 package io.biplane.recovery.reader;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
@@ -49,7 +50,7 @@ final class ReaderRows {
                             .map(ReaderTime::decode)
                             .filter(stored -> !time.isAfter(stored))
                             .isPresent()) {
-                        return Promise.ready(false);
+                        return Promise.done();
                     }
                     transaction.put(keys.get(0), ReaderTime.encode(time));
                     if (values.get(1).isEmpty()) {
@@ -60,28 +61,28 @@ final class ReaderRows {
                     }
                     return copied(context.kv().begin(TxnOptions.asOf(time)), standby)
                             .flatMap(wanted -> copied(transaction, reader)
-                                    .map(stored -> replace(transaction, stored, wanted)));
+                                    .then(stored -> replace(transaction, stored, wanted))
+                                    .unit());
                 }));
     }
 
     /** The rows that are copied, as a virtual cluster has them, under the reader's keys. */
     private Promise<TreeMap<Key, byte[]>> copied(KvTransaction transaction, TenantId owner) {
-        Promise<List<ScanPage.Pair>> pairs = Promise.ready(new ArrayList<>());
-        for (Span span : List.of(
+        List<Span> spans = List.of(
                 SystemTables.users(owner),
                 SystemTables.roleMembers(owner),
-                Span.of(SystemTables.setting(owner, AuthenticationRules.SETTING.name())))) {
-            pairs = pairs.flatMap(found -> Transactions.scan(transaction, span, found));
-        }
-        return pairs.map(found -> {
-            TreeMap<Key, byte[]> rows = new TreeMap<>();
-            found.forEach(pair ->
-                    rows.put(ReplicatedSpans.rewrite(pair.key(), owner, reader), pair.value()));
-            return rows;
-        });
+                Span.of(SystemTables.setting(owner, AuthenticationRules.SETTING.name())));
+        List<ScanPage.Pair> found = new ArrayList<>();
+        return Async.each(spans, span -> Transactions.scan(transaction, span, found))
+                .map(_ -> {
+                    TreeMap<Key, byte[]> rows = new TreeMap<>();
+                    found.forEach(pair -> rows.put(
+                            ReplicatedSpans.rewrite(pair.key(), owner, reader), pair.value()));
+                    return rows;
+                });
     }
 
-    private static boolean replace(
+    private static void replace(
             KvTransaction transaction, TreeMap<Key, byte[]> stored, TreeMap<Key, byte[]> wanted) {
         stored.keySet().stream()
                 .filter(key -> !wanted.containsKey(key))
@@ -91,6 +92,5 @@ final class ReaderRows {
                 transaction.put(key, value);
             }
         });
-        return true;
     }
 }

@@ -125,7 +125,7 @@ public final class RestoreJob implements JobType {
                 .load(transaction)
                 .flatMap(catalog -> catalog.isSame(CatalogSnapshot.INITIAL)
                         ? publisher
-                                .publish(transaction, state.firstTableId(), () -> Promise.done())
+                                .publish(transaction, state.firstTableId(), Promise::done)
                                 .flatMap(published ->
                                         TenantData.initialize(context, transaction, plan.target()))
                         : Promise.done());

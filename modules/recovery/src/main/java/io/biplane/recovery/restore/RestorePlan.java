@@ -62,10 +62,7 @@ public record RestorePlan(
     byte[] encode() {
         ByteWriter out = new ByteWriter(256).varint(FORMAT);
         out.text(uri).text(folder).timestamp(time).constant(unit).varint(target.value());
-        Fields.writeList(
-                out,
-                databases.entrySet(),
-                entry -> out.varint(entry.getKey()).text(entry.getValue()));
+        out.list(databases.entrySet(), entry -> out.varint(entry.getKey()).text(entry.getValue()));
         Fields.writeIds(out, tables);
         return out.toBytes();
     }
@@ -92,7 +89,7 @@ public record RestorePlan(
 
     private static SortedMap<Long, String> readNames(ByteReader in) {
         TreeMap<Long, String> names = new TreeMap<>();
-        Fields.readList(in, () -> Map.entry(in.varint(), in.text()))
+        in.list(() -> Map.entry(in.varint(), in.text()))
                 .forEach(entry -> names.put(entry.getKey(), entry.getValue()));
         return names;
     }

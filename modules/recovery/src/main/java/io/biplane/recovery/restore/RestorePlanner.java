@@ -52,15 +52,12 @@ public final class RestorePlanner {
     }
 
     private static RestorePlan.Unit unit(BackupStatement.Targets targets) {
-        if (targets instanceof BackupStatement.Tables) {
-            return RestorePlan.Unit.TABLES;
-        }
-        if (targets instanceof BackupStatement.Databases) {
-            return RestorePlan.Unit.DATABASES;
-        }
-        return targets instanceof BackupStatement.VirtualCluster
-                ? RestorePlan.Unit.VIRTUAL_CLUSTER
-                : RestorePlan.Unit.CLUSTER;
+        return switch (targets) {
+            case BackupStatement.Tables _ -> RestorePlan.Unit.TABLES;
+            case BackupStatement.Databases _ -> RestorePlan.Unit.DATABASES;
+            case BackupStatement.VirtualCluster _ -> RestorePlan.Unit.VIRTUAL_CLUSTER;
+            case BackupStatement.OwnCluster _ -> RestorePlan.Unit.CLUSTER;
+        };
     }
 
     /**

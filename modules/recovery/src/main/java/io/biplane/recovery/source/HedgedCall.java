@@ -1,5 +1,6 @@
 package io.biplane.recovery.source;
 
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Promise;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.sql.error.SqlError;
@@ -55,10 +56,10 @@ final class HedgedCall {
         send.apply(hosts.get(index)).onComplete(outcome -> onOutcome(index, outcome));
         if (askedCount < hosts.size()) {
             patience.get().onComplete(end -> {
-                if (!(end instanceof Promise.Failure<?> interrupted)) {
-                    ask(index + 1);
-                } else if (!result.isComplete()) {
-                    result.fail(interrupted.error());
+                switch (end) {
+                    case Promise.Success<?> _ -> ask(index + 1);
+                    case Promise.Failure<?>(Problem interrupted) ->
+                        result.settleIfPending(new Promise.Failure<>(interrupted));
                 }
             });
         }
@@ -68,11 +69,14 @@ final class HedgedCall {
         if (result.isComplete()) {
             return;
         }
-        if (outcome instanceof Promise.Success<ByteReader> success) {
-            result.complete(new Reply(hosts.get(index), success.value()));
-            return;
+        switch (outcome) {
+            case Promise.Success(ByteReader body) ->
+                result.complete(new Reply(hosts.get(index), body));
+            case Promise.Failure(Problem error) -> onFailure(index, SqlError.from(error));
         }
-        SqlError error = SqlError.from(((Promise.Failure<ByteReader>) outcome).error());
+    }
+
+    private void onFailure(int index, SqlError error) {
         boolean isOfHost = SourceClient.isUnreachable(error) || Jobs.isTransient(error);
         if (isOfHost && ++failedCount < hosts.size()) {
             ask(index + 1);

@@ -5,7 +5,6 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Span;
 import io.biplane.kv.address.Locality;
-import io.biplane.recovery.format.Fields;
 
 import java.util.List;
 
@@ -22,15 +21,15 @@ public record Partition(NodeId node, String address, Locality locality, List<Spa
 
     void write(ByteWriter out) {
         out.varint(node.value()).text(address);
-        Fields.writeList(out, locality.tiers(), tier -> out.text(tier.key()).text(tier.value()));
-        Fields.writeList(out, spans, span -> Fields.writeSpan(out, span));
+        out.list(locality.tiers(), tier -> out.text(tier.key()).text(tier.value()));
+        out.list(spans, out::varSpan);
     }
 
     static Partition read(ByteReader in) {
         return new Partition(
                 new NodeId(in.varint32()),
                 in.text(),
-                new Locality(Fields.readList(in, () -> new Locality.Tier(in.text(), in.text()))),
-                Fields.readList(in, () -> Fields.readSpan(in)));
+                new Locality(in.list(() -> new Locality.Tier(in.text(), in.text()))),
+                in.list(in::varSpan));
     }
 }

@@ -4,7 +4,6 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.feed.Frontier;
-import io.biplane.recovery.format.Fields;
 
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ public record PartitionBatch(
     }
 
     void write(ByteWriter out) {
-        Fields.writeList(out, versions, version -> {
+        out.list(versions, version -> {
             out.varKey(version.key())
                     .timestamp(version.at())
                     .bool(version.value().isPresent());
@@ -51,24 +50,22 @@ public record PartitionBatch(
 
     static PartitionBatch read(ByteReader in) {
         return new PartitionBatch(
-                Fields.readList(
-                        in,
-                        () -> new KeyVersion(
-                                in.varKey(),
-                                in.timestamp(),
-                                in.bool() ? Optional.of(in.varBytes()) : Optional.empty())),
+                in.list(() -> new KeyVersion(
+                        in.varKey(),
+                        in.timestamp(),
+                        in.bool() ? Optional.of(in.varBytes()) : Optional.empty())),
                 readEntries(in),
                 in.i64());
     }
 
     static void writeEntries(ByteWriter out, List<Frontier.Entry> entries) {
-        Fields.writeList(out, entries, entry -> {
-            Fields.writeSpan(out, entry.span());
+        out.list(entries, entry -> {
+            out.varSpan(entry.span());
             out.timestamp(entry.at());
         });
     }
 
     static List<Frontier.Entry> readEntries(ByteReader in) {
-        return Fields.readList(in, () -> new Frontier.Entry(Fields.readSpan(in), in.timestamp()));
+        return in.list(() -> new Frontier.Entry(in.varSpan(), in.timestamp()));
     }
 }

@@ -62,8 +62,10 @@ public final class PartitionStream {
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            subscription.flatMap(open ->
-                    sender.send(open.host(), new SourceRequest.Unsubscribe(open.id()), TIMEOUT));
+            subscription
+                    .flatMap(open -> sender.send(
+                            open.host(), new SourceRequest.Unsubscribe(open.id()), TIMEOUT))
+                    .ignoreFailure("the source closes an idle subscription");
         }
     }
 

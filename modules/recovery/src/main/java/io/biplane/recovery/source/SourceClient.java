@@ -67,7 +67,7 @@ public final class SourceClient {
      */
     public Promise<SourceStream> create(
             String tenantName, Optional<Timestamp> startAt, Optional<Duration> expirationWindow) {
-        SourceRequest create = new SourceRequest.Create(
+        SourceRequest.OfUser create = new SourceRequest.Create(
                 tenantName,
                 startAt.orElse(Timestamp.ZERO),
                 expirationWindow.orElse(DEFAULT_WINDOW),
@@ -129,12 +129,12 @@ public final class SourceClient {
                 .toList();
     }
 
-    private Promise<ByteReader> call(SourceRequest request) {
+    private Promise<ByteReader> call(SourceRequest.OfUser request) {
         return login(hosts(), request).map(HedgedCall.Reply::body);
     }
 
     /** Source of the errors' form: the pgx driver, which CockroachDB's standby uses. */
-    private Promise<HedgedCall.Reply> login(List<String> hosts, SourceRequest request) {
+    private Promise<HedgedCall.Reply> login(List<String> hosts, SourceRequest.OfUser request) {
         SourceRequest login = new SourceRequest.Login(uri.user(), uri.password(), request);
         Promise<HedgedCall.Reply> reply = hosts.isEmpty()
                 ? Promise.failed(

@@ -39,45 +39,53 @@ public final class SourceCodec {
         return read(new ByteReader(request.array()));
     }
 
-    private static void write(SourceRequest request, ByteWriter out) {
-        if (request instanceof SourceRequest.Login login) {
-            write(
-                    login.request(),
-                    out.constant(Kind.LOGIN).text(login.user()).text(login.password()));
-        } else if (request instanceof SourceRequest.Ping) {
-            out.constant(Kind.PING);
-        } else if (request instanceof SourceRequest.Describe describe) {
-            out.constant(Kind.DESCRIBE).text(describe.tenant());
-        } else if (request instanceof SourceRequest.Create create) {
-            out.constant(Kind.CREATE)
-                    .text(create.tenant())
-                    .timestamp(create.start())
-                    .i64(create.window().toNanos())
-                    .clusterVersion(create.standbyVersion());
-        } else if (request instanceof SourceRequest.Plan plan) {
-            out.constant(Kind.PLAN).varint(plan.stream());
-        } else if (request instanceof SourceRequest.Heartbeat heartbeat) {
-            out.constant(Kind.HEARTBEAT).varint(heartbeat.stream()).timestamp(heartbeat.retained());
-        } else if (request instanceof SourceRequest.Complete complete) {
-            out.constant(Kind.COMPLETE).varint(complete.stream()).bool(complete.isSuccessful());
-        } else if (request instanceof SourceRequest.Subscribe subscribe) {
-            out.constant(Kind.SUBSCRIBE).varint(subscribe.stream()).timestamp(subscribe.start());
-            PartitionBatch.writeEntries(out, subscribe.spans());
-        } else if (request instanceof SourceRequest.Pull pull) {
-            out.constant(Kind.PULL)
-                    .varint(pull.subscription())
-                    .varint(pull.sequence())
-                    .varint(pull.creditBytes());
-        } else if (request instanceof SourceRequest.Unsubscribe unsubscribe) {
-            out.constant(Kind.UNSUBSCRIBE).varint(unsubscribe.subscription());
-        } else {
-            throw InvariantViolation.noCase(request);
-        }
+    private static ByteWriter write(SourceRequest request, ByteWriter out) {
+        return switch (request) {
+            case SourceRequest.Login(String user, String password, SourceRequest.OfUser inner) ->
+                write(inner, out.constant(Kind.LOGIN).text(user).text(password));
+            case SourceRequest.Pull(long subscription, long sequence, int creditBytes) ->
+                out.constant(Kind.PULL).varint(subscription).varint(sequence).varint(creditBytes);
+            case SourceRequest.Unsubscribe(long subscription) ->
+                out.constant(Kind.UNSUBSCRIBE).varint(subscription);
+        };
+    }
+
+    private static ByteWriter write(SourceRequest.OfUser request, ByteWriter out) {
+        return switch (request) {
+            case SourceRequest.Ping _ -> out.constant(Kind.PING);
+            case SourceRequest.Describe(String tenant) ->
+                out.constant(Kind.DESCRIBE).text(tenant);
+            case SourceRequest.Create create ->
+                out.constant(Kind.CREATE)
+                        .text(create.tenant())
+                        .timestamp(create.start())
+                        .i64(create.window().toNanos())
+                        .clusterVersion(create.standbyVersion());
+            case SourceRequest.Plan(long stream) -> out.constant(Kind.PLAN).varint(stream);
+            case SourceRequest.Heartbeat(long stream, var retained) ->
+                out.constant(Kind.HEARTBEAT).varint(stream).timestamp(retained);
+            case SourceRequest.Complete(long stream, boolean isSuccessful) ->
+                out.constant(Kind.COMPLETE).varint(stream).bool(isSuccessful);
+            case SourceRequest.Subscribe(long stream, var start, var spans) -> {
+                PartitionBatch.writeEntries(
+                        out.constant(Kind.SUBSCRIBE).varint(stream).timestamp(start), spans);
+                yield out;
+            }
+        };
     }
 
     private static SourceRequest read(ByteReader in) {
         return switch (in.constant(Kind.values())) {
-            case LOGIN -> new SourceRequest.Login(in.text(), in.text(), read(in));
+            case LOGIN -> new SourceRequest.Login(in.text(), in.text(), readOfUser(in));
+            case PULL -> new SourceRequest.Pull(in.varint(), in.varint(), in.varint32());
+            case UNSUBSCRIBE -> new SourceRequest.Unsubscribe(in.varint());
+            case PING, DESCRIBE, CREATE, PLAN, HEARTBEAT, COMPLETE, SUBSCRIBE ->
+                throw new InvariantViolation("a request without a login");
+        };
+    }
+
+    private static SourceRequest.OfUser readOfUser(ByteReader in) {
+        return switch (in.constant(Kind.values())) {
             case PING -> SourceRequest.Ping.INSTANCE;
             case DESCRIBE -> new SourceRequest.Describe(in.text());
             case CREATE ->
@@ -89,8 +97,8 @@ public final class SourceCodec {
             case SUBSCRIBE ->
                 new SourceRequest.Subscribe(
                         in.varint(), in.timestamp(), PartitionBatch.readEntries(in));
-            case PULL -> new SourceRequest.Pull(in.varint(), in.varint(), in.varint32());
-            case UNSUBSCRIBE -> new SourceRequest.Unsubscribe(in.varint());
+            case LOGIN, PULL, UNSUBSCRIBE ->
+                throw new InvariantViolation("a login around a request that needs none");
         };
     }
 }

@@ -21,7 +21,10 @@ import java.util.List;
  * Every other request travels inside a {@link Login}.
  */
 public sealed interface SourceRequest {
-    record Login(String user, String password, SourceRequest request) implements SourceRequest {
+    /** What travels inside a {@link Login}. */
+    sealed interface OfUser {}
+
+    record Login(String user, String password, OfUser request) implements SourceRequest {
         @Override
         public String toString() {
             return "Login[" + user + ", " + request + "]";
@@ -29,24 +32,23 @@ public sealed interface SourceRequest {
     }
 
     /** Only logs in. */
-    enum Ping implements SourceRequest {
+    enum Ping implements OfUser {
         INSTANCE
     }
 
-    record Describe(String tenant) implements SourceRequest {}
+    record Describe(String tenant) implements OfUser {}
 
     /** @param start zero for the present */
     record Create(String tenant, Timestamp start, Duration window, ClusterVersion standbyVersion)
-            implements SourceRequest {}
+            implements OfUser {}
 
-    record Plan(long stream) implements SourceRequest {}
+    record Plan(long stream) implements OfUser {}
 
-    record Heartbeat(long stream, Timestamp retained) implements SourceRequest {}
+    record Heartbeat(long stream, Timestamp retained) implements OfUser {}
 
-    record Complete(long stream, boolean isSuccessful) implements SourceRequest {}
+    record Complete(long stream, boolean isSuccessful) implements OfUser {}
 
-    record Subscribe(long stream, Timestamp start, List<Frontier.Entry> spans)
-            implements SourceRequest {}
+    record Subscribe(long stream, Timestamp start, List<Frontier.Entry> spans) implements OfUser {}
 
     /** @param creditBytes the reply holds no further version once it has so many bytes */
     record Pull(long subscription, long sequence, int creditBytes) implements SourceRequest {}

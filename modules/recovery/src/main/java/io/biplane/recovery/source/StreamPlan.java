@@ -3,7 +3,6 @@ package io.biplane.recovery.source;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Key;
-import io.biplane.recovery.format.Fields;
 
 import java.util.List;
 
@@ -22,15 +21,13 @@ public record StreamPlan(List<Partition> partitions, List<Key> splits, List<Stri
     }
 
     public void write(ByteWriter out) {
-        Fields.writeList(out, partitions, partition -> partition.write(out));
-        Fields.writeList(out, splits, out::varKey);
-        Fields.writeList(out, addresses, out::text);
+        out.list(partitions, partition -> partition.write(out));
+        out.list(splits, out::varKey);
+        out.list(addresses, out::text);
     }
 
     static StreamPlan read(ByteReader in) {
         return new StreamPlan(
-                Fields.readList(in, () -> Partition.read(in)),
-                Fields.readList(in, in::varKey),
-                Fields.readList(in, in::text));
+                in.list(() -> Partition.read(in)), in.list(in::varKey), in.list(in::text));
     }
 }

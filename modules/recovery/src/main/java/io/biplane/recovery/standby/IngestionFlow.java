@@ -1,8 +1,9 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Async;
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
-import io.biplane.base.id.NodeId;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.feed.Frontier;
@@ -17,6 +18,7 @@ import io.biplane.sqlserver.context.ControlContext;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -39,26 +41,26 @@ final class IngestionFlow {
     /** A placement on the nodes that answer. */
     static Promise<Placement> place(ControlContext context, StreamPlan source) {
         AddressBook book = context.server().nodes();
-        Promise<List<NodeDescriptor>> all = Promise.ready(new ArrayList<>());
-        for (NodeId id : book.members()) {
-            if (book.address(id).isPresent()) {
-                NodeDescriptor node = book.descriptor(id).orElseThrow();
-                Promise<Boolean> probe = new ProcessorClient(context, node).isAvailable();
-                all = all.flatMap(nodes -> probe.map(isAvailable -> {
-                    if (isAvailable) {
-                        nodes.add(node);
-                    }
-                    return nodes;
-                }));
-            }
-        }
-        return all.map(nodes -> {
+        List<Promise<Optional<NodeDescriptor>>> probes = book.members().stream()
+                .filter(id -> book.address(id).isPresent())
+                .map(id -> ifAvailable(context, book.descriptor(id).orElseThrow()))
+                .toList();
+        return Async.collect(probes, probe -> probe).map(answers -> {
+            List<NodeDescriptor> nodes =
+                    answers.stream().flatMap(Optional::stream).toList();
             if (nodes.isEmpty()) {
                 throw new SqlException(
                         SqlState.CONNECTION_FAILURE, "no node can run an ingestion processor");
             }
             return Placement.of(source.partitions(), nodes);
         });
+    }
+
+    private static Promise<Optional<NodeDescriptor>> ifAvailable(
+            ControlContext context, NodeDescriptor node) {
+        return new ProcessorClient(context, node)
+                .isAvailable()
+                .map(isAvailable -> isAvailable ? Optional.of(node) : Optional.empty());
     }
 
     Placement placement() {
@@ -93,12 +95,15 @@ final class IngestionFlow {
             if (ended.isComplete()) {
                 return;
             }
-            if (outcome instanceof Promise.Success<Frontier> durable) {
-                follow(processor, processor.client().pull(processor.id()));
-                onDurable.accept(durable.value());
-            } else {
-                stopProcessors();
-                ended.fail(((Promise.Failure<Frontier>) outcome).error());
+            switch (outcome) {
+                case Promise.Success(Frontier durable) -> {
+                    follow(processor, processor.client().pull(processor.id()));
+                    onDurable.accept(durable);
+                }
+                case Promise.Failure(Problem error) -> {
+                    stopProcessors();
+                    ended.fail(error);
+                }
             }
         });
     }

@@ -70,7 +70,7 @@ public final class IngestionJob implements JobType {
                 SourceUri.parse(plan.sourceUri()),
                 IngestionState.of(job.record()).sourceAddresses());
         return TenantData.dropReader(context, plan.destination())
-                .flatMap(dropped -> StreamCreation.release(context, source, plan.streamId()))
+                .flatMap(dropped -> StreamSetup.release(context, source, plan.streamId()))
                 .flatMap(released -> context.bulk().fence(plan.destination(), plan.epoch() + 1))
                 .flatMap(fenced -> job.checkpoint(
                         transaction -> detach(transaction, job.id(), plan),

@@ -1,5 +1,6 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -39,12 +40,10 @@ final class InitialSplits {
                 .filter(key -> TenantKeys.isSplittable(key)
                         && !key.equals(TenantKeys.prefix(plan.destination())))
                 .toList();
-        Promise<Unit> split = TenantData.splitOff(context, plan.destination())
-                .flatMap(own -> removeLeftovers(context, plan));
-        for (Key key : keys) {
-            split = split.flatMap(before -> context.ranges().split(key, until).unit());
-        }
-        return split.flatMap(done -> Workers.forEach(keys, key -> scatter(context, key)));
+        return TenantData.splitOff(context, plan.destination())
+                .andThen(() -> removeLeftovers(context, plan))
+                .andThen(() -> Async.each(keys, key -> context.ranges().split(key, until)))
+                .andThen(() -> Workers.forEach(keys, key -> scatter(context, key)));
     }
 
     /**

@@ -2,7 +2,6 @@ package io.biplane.recovery.standby;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.recovery.failover.FailoverRequest;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
@@ -35,12 +34,16 @@ public final class ReplicationStatements {
     }
 
     public List<ControlReply.Column> columns(ReplicationStatement statement) {
-        if (statement instanceof ReplicationStatement.Show show) {
-            return new StatusRows(context, show).describe();
-        }
-        return statement instanceof ReplicationStatement.Complete
-                ? FailoverRequest.columns(context)
-                : List.of();
+        return switch (statement) {
+            case ReplicationStatement.Show show -> new StatusRows(context, show).describe();
+            case ReplicationStatement.Complete _ -> FailoverRequest.columns(context);
+            case ReplicationStatement.Create _,
+                    ReplicationStatement.Start _,
+                    ReplicationStatement.Pause _,
+                    ReplicationStatement.Resume _,
+                    ReplicationStatement.SetOptions _,
+                    ReplicationStatement.SetSource _ -> List.of();
+        };
     }
 
     public Promise<ControlReply> run(ReplicationStatement statement, RecoveryPort.Session session) {
@@ -70,38 +73,29 @@ public final class ReplicationStatements {
 
     private Promise<ControlReply> dispatch(
             ReplicationStatement statement, RecoveryPort.Session session) {
-        if (statement instanceof ReplicationStatement.Show show) {
-            return new StatusRows(context, show).read();
-        }
-        if (statement instanceof ReplicationStatement.Pause) {
-            return new StreamControl(context, statement.target()).pause();
-        }
-        if (statement instanceof ReplicationStatement.Resume) {
-            return new StreamControl(context, statement.target()).resume();
-        }
-        if (statement instanceof ReplicationStatement.Create create) {
-            return new StreamCreation(context, create, options(create.options(), session)).run();
-        }
-        if (statement instanceof ReplicationStatement.SetOptions set) {
-            return set(set.target(), options(set.options(), session));
-        }
-        if (statement instanceof ReplicationStatement.SetSource set) {
-            if (!hasSetSource()) {
-                throw misplaced(
-                        "SET REPLICATION SOURCE needs release " + SET_SOURCE,
-                        "SET REPLICATION EXPIRATION WINDOW");
+        return switch (statement) {
+            case ReplicationStatement.Show show -> new StatusRows(context, show).read();
+            case ReplicationStatement.Pause(TenantSpec target) ->
+                new StreamControl(context, target).pause();
+            case ReplicationStatement.Resume(TenantSpec target) ->
+                new StreamControl(context, target).resume();
+            case ReplicationStatement.Create create ->
+                new StreamCreation(context, create, options(create.options(), session)).run();
+            case ReplicationStatement.SetOptions(TenantSpec target, var written) ->
+                set(target, options(written, session));
+            case ReplicationStatement.SetSource(TenantSpec target, var window) -> {
+                if (!hasSetSource()) {
+                    throw misplaced(
+                            "SET REPLICATION SOURCE needs release " + SET_SOURCE,
+                            "SET REPLICATION EXPIRATION WINDOW");
+                }
+                yield setWindow(target, StreamOptions.expirationWindow(window, session));
             }
-            return setWindow(
-                    set.target(), StreamOptions.expirationWindow(set.expirationWindow(), session));
-        }
-        if (statement instanceof ReplicationStatement.Complete complete) {
-            return FailoverRequest.run(
-                    context, complete.target(), complete.time().map(session::anyTime));
-        }
-        if (statement instanceof ReplicationStatement.Start start) {
-            return new StreamRestart(context, start, options(start.options(), session)).run();
-        }
-        throw InvariantViolation.noCase(statement);
+            case ReplicationStatement.Complete(TenantSpec target, var time) ->
+                FailoverRequest.run(context, target, time.map(session::anyTime));
+            case ReplicationStatement.Start start ->
+                new StreamRestart(context, start, options(start.options(), session)).run();
+        };
     }
 
     private StreamOptions options(

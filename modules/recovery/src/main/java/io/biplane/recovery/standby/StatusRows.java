@@ -1,5 +1,6 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.key.Timestamp;
@@ -79,16 +80,11 @@ final class StatusRows {
         Promise<List<TenantRecord>> chosen = statement.target() == TenantSpec.All.ALL
                 ? TenantData.all(transaction)
                 : TenantData.find(transaction, statement.target()).map(List::of);
-        return chosen.flatMap(tenants -> {
-            Promise<List<Subject>> all = Promise.ready(new ArrayList<>());
-            for (TenantRecord tenant : tenants) {
-                if (tenant.dataState() != DataState.DROPPING) {
-                    all = all.flatMap(found ->
-                            subject(transaction, tenant).then(found::add).map(added -> found));
-                }
-            }
-            return all;
-        });
+        return chosen.flatMap(tenants -> Async.collect(
+                tenants.stream()
+                        .filter(tenant -> tenant.dataState() != DataState.DROPPING)
+                        .toList(),
+                tenant -> subject(transaction, tenant)));
     }
 
     private Promise<Subject> subject(KvTransaction transaction, TenantRecord tenant) {

@@ -1,5 +1,6 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
@@ -77,22 +78,27 @@ final class StoredFrontier {
         if (isUnsaved && !isResting) {
             isUnsaved = false;
             isResting = true;
-            save(state -> state.withError(""));
-            job.sleep(CHECKPOINT_INTERVAL.in(job.control().server().settings())).then(woken -> {
-                isResting = false;
-                saveIfDue();
-            });
+            save(state -> state.withError("")).detach();
+            job.sleep(CHECKPOINT_INTERVAL.in(job.control().server().settings()))
+                    .then(woken -> {
+                        isResting = false;
+                        saveIfDue();
+                    })
+                    .detach();
         }
     }
 
     /** A failover does not wait for the checkpoint interval. */
     void saveIfReached(Timestamp failoverTime) {
         if (!failoverTime.isZero() && !failoverTime.isAfter(frontier.min())) {
-            save(state -> state);
+            save(state -> state).detach();
         }
     }
 
-    /** Stores the frontier with a change. The result never completes once {@link #ended} has. */
+    /**
+     * Stores the frontier with a change. The result never fails, and never completes once
+     * {@link #ended} has.
+     */
     Promise<IngestionState> save(UnaryOperator<IngestionState> change) {
         Promise<IngestionState> saved = Promise.pending();
         if (ended.isComplete()) {
@@ -103,22 +109,24 @@ final class StoredFrontier {
                     if (ended.isComplete()) {
                         return;
                     }
-                    if (outcome instanceof Promise.Success<IngestionState> success) {
-                        boolean hasAdvanced =
-                                success.value().replicatedTime().isAfter(stored.replicatedTime());
-                        stored = success.value();
-                        if (hasAdvanced) {
-                            onReplicated.accept(stored.replicatedTime());
-                        }
-                        if (stored.isFailoverDue()) {
-                            ended.complete(Unit.UNIT);
-                        } else {
-                            saved.complete(stored);
-                        }
-                    } else {
-                        ended.fail(((Promise.Failure<IngestionState>) outcome).error());
+                    switch (outcome) {
+                        case Promise.Success(IngestionState state) -> onSaved(state, saved);
+                        case Promise.Failure(Problem error) -> ended.fail(error);
                     }
                 });
         return saved;
+    }
+
+    private void onSaved(IngestionState state, Promise<IngestionState> saved) {
+        boolean hasAdvanced = state.replicatedTime().isAfter(stored.replicatedTime());
+        stored = state;
+        if (hasAdvanced) {
+            onReplicated.accept(stored.replicatedTime());
+        }
+        if (stored.isFailoverDue()) {
+            ended.complete(Unit.UNIT);
+        } else {
+            saved.complete(stored);
+        }
     }
 }

@@ -4,13 +4,8 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.failover.Failback;
-import io.biplane.recovery.ingestion.IngestionPlan;
-import io.biplane.recovery.ingestion.IngestionState;
-import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.StreamOptions;
 import io.biplane.recovery.producer.ProducerJobs;
-import io.biplane.recovery.reader.Readers;
-import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceStream;
 import io.biplane.recovery.source.SourceTenant;
@@ -20,7 +15,6 @@ import io.biplane.sql.ast.ReplicationStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.control.TenantData;
@@ -28,7 +22,6 @@ import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.system.Transactions;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -58,14 +51,25 @@ final class StreamRestart {
                     .toException();
         }
         return Transactions.run(context.kv(), this::stopped)
-                .flatMap(row -> SourceUri.resolve(statement.source().uri(), context))
-                .flatMap(this::start)
-                .flatMap(added -> context.coordinator().ask(CoordinatorPort.RefreshSystem.INSTANCE))
-                .map(refreshed -> ControlReply.Done.DONE);
+                .andThen(() -> SourceUri.resolve(statement.source().uri(), context))
+                .map(uri -> new StreamSetup(context, options, statement.source().name(), uri))
+                .flatMap(setup ->
+                        createProducer(setup.source()).flatMap(stream -> addJob(setup, stream)))
+                .andThen(() -> context.coordinator().ask(CoordinatorPort.RefreshSystem.INSTANCE))
+                .map(_ -> ControlReply.Done.DONE);
     }
 
     private Promise<TenantRecord> stopped(KvTransaction transaction) {
         return TenantData.find(transaction, statement.target()).then(Failback::checkStopped);
+    }
+
+    private Promise<SourceStream> createProducer(SourceClient source) {
+        String name = statement.source().name();
+        return source.describe(name)
+                .flatMap(tenant ->
+                        Transactions.run(context.kv(), transaction -> check(transaction, tenant)))
+                .flatMap(checked ->
+                        source.create(name, Optional.of(checked.divergence()), Optional.empty()));
     }
 
     private Promise<Checked> check(KvTransaction transaction, SourceTenant source) {
@@ -80,54 +84,16 @@ final class StreamRestart {
         });
     }
 
-    private Promise<Unit> start(SourceUri uri) {
-        SourceClient source = new SourceClient(context, uri, List.of());
-        String name = statement.source().name();
-        return source.describe(name)
-                .flatMap(tenant ->
-                        Transactions.run(context.kv(), transaction -> check(transaction, tenant)))
-                .flatMap(checked ->
-                        source.create(name, Optional.of(checked.divergence()), Optional.empty()))
-                .flatMap(stream -> addJob(uri, stream)
-                        .recover(SqlError.class, error -> undo(source, stream, error)));
+    private Promise<Unit> addJob(StreamSetup setup, SourceStream stream) {
+        return setup.addJob(
+                stream,
+                new ReplicationStatement.Start(
+                        statement.target(), setup.redactedSource(), statement.options()),
+                transaction -> check(transaction, stream.tenant())
+                        .map(checked -> destination(checked, stream)));
     }
 
-    private Promise<Unit> addJob(SourceUri uri, SourceStream stream) {
-        Ingestions ingestions = new Ingestions(context);
-        long id = new Jobs(context).newId();
-        String description = Unparser.unparse(new ReplicationStatement.Start(
-                statement.target(),
-                new ReplicationStatement.Source(statement.source().name(), uri.toString()),
-                statement.options()));
-        return Transactions.run(
-                        context.kv(),
-                        transaction -> check(transaction, stream.tenant())
-                                .then(checked -> {
-                                    IngestionPlan plan = plan(checked, uri, stream);
-                                    ingestions.create(
-                                            transaction,
-                                            id,
-                                            checked.destination(),
-                                            plan,
-                                            IngestionState.initial(
-                                                    plan,
-                                                    ReplicatedSpans.of(plan.sourceTenant()),
-                                                    options.retentionOrDefault()),
-                                            description);
-                                })
-                                .flatMap(checked -> options.hasReader()
-                                        ? Readers.add(
-                                                        context,
-                                                        transaction,
-                                                        checked.destination().id(),
-                                                        checked.destination().name())
-                                                .map(added -> checked)
-                                        : Promise.ready(checked)))
-                .then(checked -> ingestions.created(id, checked.destination().id()))
-                .unit();
-    }
-
-    private IngestionPlan plan(Checked checked, SourceUri uri, SourceStream stream) {
+    private static StreamSetup.Destination destination(Checked checked, SourceStream stream) {
         if (!checked.divergence().equals(stream.start())) {
             throw SqlError.of(
                             SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -135,25 +101,7 @@ final class StreamRestart {
                     .hint("Run the statement again.")
                     .toException();
         }
-        return new IngestionPlan(
-                checked.destination().id(),
-                uri.withPassword(),
-                statement.source().name(),
-                stream.tenant().cluster().toString(),
-                stream.tenant().record().id(),
-                stream.id(),
-                stream.start(),
-                true,
-                checked.destination().epoch() + 1);
-    }
-
-    /**
-     * After a commit of unknown outcome the ingestion job may exist, and then needs its producer.
-     */
-    private Promise<Unit> undo(SourceClient source, SourceStream stream, SqlError error) {
-        return error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
-                ? Promise.failed(error)
-                : StreamCreation.release(context, source, stream.id())
-                        .flatMap(released -> Promise.failed(error));
+        return new StreamSetup.Destination(
+                checked.destination(), true, checked.destination().epoch() + 1);
     }
 }

@@ -1,5 +1,8 @@
 package io.biplane.recovery.standby;
 
+import io.biplane.base.async.Async;
+import io.biplane.base.async.Backoff;
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.recovery.ingestion.IngestionPlan;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * One attempt of an ingestion job, until the failover is due. It plans and runs flows one after
@@ -57,12 +61,13 @@ final class StreamRun {
     /** The delays double from the first to the longest, and add up to 205 s. */
     private static final int RETRIES_MAX = 20;
 
-    private static final Duration FIRST_DELAY = Duration.ofMillis(100);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(15);
+    private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), LONGEST_DELAY);
 
     private final JobContext job;
     private final ControlContext context;
     private final IngestionPlan plan;
+    private final SourceUri uri;
     private final StoredFrontier progress;
 
     /** The latest flow, which may have ended. */
@@ -75,6 +80,7 @@ final class StreamRun {
         this.job = job;
         this.context = job.control();
         this.plan = IngestionPlan.of(job.record());
+        this.uri = SourceUri.parse(plan.sourceUri());
         this.progress = new StoredFrontier(
                 job, new ReplicatedZones(context, plan.destination())::onReplicated);
     }
@@ -86,8 +92,8 @@ final class StreamRun {
         every(HEARTBEAT_INTERVAL, this::heartbeat);
         every(REPLAN_INTERVAL, this::replanIfMoved);
         every(LAG_CHECK_INTERVAL, this::replanIfLagging);
-        heartbeat();
-        startFlow();
+        runRound(this::heartbeat);
+        Async.during(() -> !isOver(), this::runOneFlow).detach();
         return progress.ended();
     }
 
@@ -99,43 +105,41 @@ final class StreamRun {
         return setting.in(context.server().settings());
     }
 
-    private void every(Setting<Duration> interval, Runnable action) {
-        job.sleep(Collections.max(List.of(value(interval), INTERVAL_MIN))).then(woken -> {
-            if (!isOver()) {
-                action.run();
-                every(interval, action);
-            }
-        });
+    /** Reads the interval again for each round, and does not wait for the round's end. */
+    private void every(Setting<Duration> interval, Supplier<Promise<Unit>> round) {
+        Async.during(() -> !isOver(), () -> sleep(interval).then(_ -> runRound(round)))
+                .detach();
+    }
+
+    private Promise<Unit> sleep(Setting<Duration> interval) {
+        return job.sleep(Collections.max(List.of(value(interval), INTERVAL_MIN)));
+    }
+
+    private void runRound(Supplier<Promise<Unit>> round) {
+        if (!isOver()) {
+            Promise.of(round).ignoreFailure("the next round tries again");
+        }
     }
 
     private SourceClient source() {
-        return new SourceClient(
-                context, SourceUri.parse(plan.sourceUri()), progress.stored().sourceAddresses());
+        return new SourceClient(context, uri, progress.stored().sourceAddresses());
     }
 
     // ---- flows
 
-    private void startFlow() {
-        if (isOver()) {
-            return;
-        }
-        source().plan(plan.streamId())
+    /** Completes when the next flow is due. */
+    private Promise<Unit> runOneFlow() {
+        return source().plan(plan.streamId())
                 .flatMap(source ->
-                        prepare(source).flatMap(ready -> IngestionFlow.place(context, source)))
+                        prepare(source).andThen(() -> IngestionFlow.place(context, source)))
                 .flatMap(this::runFlow)
-                .onComplete(outcome -> {
-                    if (outcome instanceof Promise.Failure<?> failure) {
-                        onFailure(SqlError.from(failure.error()));
-                    } else {
-                        replan();
-                    }
-                });
+                .recover(Problem.class, error -> backOff(SqlError.from(error)))
+                .then(_ -> countReplan());
     }
 
-    private void replan() {
+    private void countReplan() {
         if (!isOver()) {
             job.services().measured(new ReplicationMeasurement.Replanned());
-            startFlow();
         }
     }
 
@@ -166,23 +170,18 @@ final class StreamRun {
         return started.run(context, plan, progress.frontier());
     }
 
-    private void onFailure(SqlError error) {
+    private Promise<Unit> backOff(SqlError error) {
         flow = Optional.empty();
         Promise<IngestionState> saved = progress.save(state -> state.withError(error.message()));
         if (SourceClient.isStreamLost(error) || failureCount >= RETRIES_MAX) {
             failureCount = 0;
             // The checkpoint after a pause fails, and so ends the attempt.
-            saved.flatMap(state -> pause())
-                    .flatMap(requested -> progress.save(state -> state))
-                    .then(resumed -> retryAfter(LONGEST_DELAY));
-        } else {
-            Duration delay = FIRST_DELAY.multipliedBy(1L << failureCount++);
-            saved.then(state -> retryAfter(Collections.min(List.of(delay, LONGEST_DELAY))));
+            return saved.andThen(this::pause)
+                    .andThen(() -> progress.save(state -> state))
+                    .andThen(() -> job.sleep(LONGEST_DELAY));
         }
-    }
-
-    private void retryAfter(Duration delay) {
-        job.sleep(delay).then(woken -> replan());
+        Duration delay = BACKOFF.after(++failureCount);
+        return saved.andThen(() -> job.sleep(delay));
     }
 
     /**
@@ -195,42 +194,49 @@ final class StreamRun {
                 .recover(SqlError.class, error -> Promise.done());
     }
 
-    // ---- periodic work; a failure is left to the next round
+    // ---- periodic work
 
-    private void pollFailoverTime() {
-        Transactions.run(
+    private Promise<Unit> pollFailoverTime() {
+        return Transactions.run(
                         context.kv(),
                         transaction -> new Jobs(context).table().get(transaction, job.id()))
-                .then(row -> progress.saveIfReached(IngestionState.of(row).failoverTime()));
+                .then(row -> progress.saveIfReached(IngestionState.of(row).failoverTime()))
+                .unit();
     }
 
     /** It carries the stored time, from which a new attempt would read the source's history. */
-    private void heartbeat() {
-        source().heartbeat(plan.streamId(), progress.stored().retainedTime()).then(status -> {
-            if (!status.isActive()) {
-                // The next plan fails with the reason.
-                flow.ifPresent(IngestionFlow::stop);
-            }
-        });
+    private Promise<Unit> heartbeat() {
+        return source().heartbeat(plan.streamId(), progress.stored().retainedTime())
+                .then(status -> {
+                    if (!status.isActive()) {
+                        // The next plan fails with the reason.
+                        flow.ifPresent(IngestionFlow::stop);
+                    }
+                })
+                .unit();
     }
 
-    private void replanIfMoved() {
+    private Promise<Unit> replanIfMoved() {
         double threshold = value(REPLAN_THRESHOLD);
-        if (threshold > 0) {
-            flow.ifPresent(running -> source().plan(plan.streamId())
-                    .flatMap(source -> IngestionFlow.place(context, source))
-                    .then(next -> {
-                        if (running.placement().changeTo(next) >= threshold) {
-                            running.stop();
-                        }
-                    }));
+        if (threshold <= 0 || flow.isEmpty()) {
+            return Promise.done();
         }
+        IngestionFlow running = flow.get();
+        return source().plan(plan.streamId())
+                .flatMap(source -> IngestionFlow.place(context, source))
+                .then(next -> {
+                    if (running.placement().changeTo(next) >= threshold) {
+                        running.stop();
+                    }
+                })
+                .unit();
     }
 
-    private void replanIfLagging() {
+    private Promise<Unit> replanIfLagging() {
         Duration threshold = value(LAG_THRESHOLD);
         flow.filter(running -> !threshold.isZero()
                         && running.placement().spread(progress.frontier()).compareTo(threshold) > 0)
                 .ifPresent(IngestionFlow::stop);
+        return Promise.done();
     }
 }

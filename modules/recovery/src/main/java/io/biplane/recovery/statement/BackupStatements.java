@@ -1,7 +1,6 @@
 package io.biplane.recovery.statement;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.backup.BackupJob;
 import io.biplane.recovery.backup.BackupPlanner;
@@ -46,32 +45,25 @@ final class BackupStatements {
     }
 
     static List<ControlReply.Column> columns(BackupStatement statement) {
-        if (statement instanceof BackupStatement.Backup backup) {
-            return backup.isDetached() ? DETACHED_COLUMNS : COLUMNS;
-        }
-        if (statement instanceof BackupStatement.Restore restore) {
-            return restore.isDetached() ? DETACHED_COLUMNS : COLUMNS;
-        }
-        return statement instanceof BackupStatement.ShowBackups
-                ? BackupListing.PATHS
-                : BackupListing.OBJECTS;
+        return switch (statement) {
+            case BackupStatement.Backup backup -> backup.isDetached() ? DETACHED_COLUMNS : COLUMNS;
+            case BackupStatement.Restore restore ->
+                restore.isDetached() ? DETACHED_COLUMNS : COLUMNS;
+            case BackupStatement.ShowBackups _ -> BackupListing.PATHS;
+            case BackupStatement.ShowBackup _ -> BackupListing.OBJECTS;
+        };
     }
 
     Promise<ControlReply> run(BackupStatement statement, RecoveryPort.Session session) {
-        if (statement instanceof BackupStatement.Backup backup) {
-            return backup(backup, session);
-        }
-        if (statement instanceof BackupStatement.Restore restore) {
-            return restore(restore, session);
-        }
-        if (statement instanceof BackupStatement.ShowBackups show) {
-            return listed(show.collection()).flatMap(BackupListing::paths);
-        }
-        if (statement instanceof BackupStatement.ShowBackup show) {
-            return listed(show.collection())
-                    .flatMap(collection -> BackupListing.objects(collection, show));
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case BackupStatement.Backup backup -> backup(backup, session);
+            case BackupStatement.Restore restore -> restore(restore, session);
+            case BackupStatement.ShowBackups(String collection) ->
+                listed(collection).flatMap(BackupListing::paths);
+            case BackupStatement.ShowBackup show ->
+                listed(show.collection())
+                        .flatMap(collection -> BackupListing.objects(collection, show));
+        };
     }
 
     /** Whoever may take or restore backups may list them. */

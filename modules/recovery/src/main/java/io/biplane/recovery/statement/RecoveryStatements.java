@@ -2,7 +2,6 @@ package io.biplane.recovery.statement;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Span;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.recovery.source.SourceClient;
@@ -30,40 +29,30 @@ public final class RecoveryStatements implements RecoveryPort {
 
     @Override
     public List<ControlReply.Column> columns(RecoveryStatement statement) {
-        if (statement instanceof BackupStatement backup) {
-            return BackupStatements.columns(backup);
-        }
-        if (statement instanceof CreateSchedule) {
-            return ScheduleCreation.COLUMNS;
-        }
-        if (statement instanceof ConnectionStatement connection) {
-            return ExternalConnections.columns(connection);
-        }
-        if (statement instanceof ReplicationStatement replication) {
-            return new ReplicationStatements(context).columns(replication);
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case BackupStatement backup -> BackupStatements.columns(backup);
+            case CreateSchedule _ -> ScheduleCreation.COLUMNS;
+            case ConnectionStatement connection -> ExternalConnections.columns(connection);
+            case ReplicationStatement replication ->
+                new ReplicationStatements(context).columns(replication);
+        };
     }
 
     @Override
     public Promise<ControlReply> run(RecoveryStatement statement, Session session) {
-        if (statement instanceof BackupStatement backup) {
-            return new BackupStatements(context).run(backup, session);
-        }
-        if (statement instanceof CreateSchedule create) {
-            return new ScheduleCreation(context, create, session.path()).run();
-        }
-        if (statement instanceof ConnectionStatement connection) {
-            return new ExternalConnections(context)
-                    .run(
-                            connection,
-                            uri -> new SourceClient(context, SourceUri.parse(uri), List.of())
-                                    .ping());
-        }
-        if (statement instanceof ReplicationStatement replication) {
-            return new ReplicationStatements(context).run(replication, session);
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case BackupStatement backup -> new BackupStatements(context).run(backup, session);
+            case CreateSchedule create ->
+                new ScheduleCreation(context, create, session.path()).run();
+            case ConnectionStatement connection ->
+                new ExternalConnections(context).run(connection, this::ping);
+            case ReplicationStatement replication ->
+                new ReplicationStatements(context).run(replication, session);
+        };
+    }
+
+    private Promise<?> ping(String uri) {
+        return new SourceClient(context, SourceUri.parse(uri), List.of()).ping();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.biplane.recovery.storage;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.redact.UriCredentials;
 import io.biplane.sql.admin.ControlReply;
@@ -18,6 +17,7 @@ import io.biplane.sqlserver.system.Transactions;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** A virtual cluster's external connections: names for storage URIs and source clusters. */
@@ -47,27 +47,26 @@ public final class ExternalConnections {
     /** @param logIn tries the URI of a source cluster */
     public Promise<ControlReply> run(
             ConnectionStatement statement, Function<String, Promise<?>> logIn) {
-        if (statement instanceof ConnectionStatement.Create create) {
-            return create(create, logIn);
-        }
-        if (statement instanceof ConnectionStatement.Drop drop) {
-            return Transactions.run(
-                    context.kv(),
-                    transaction -> find(transaction, drop.name()).map(uri -> {
-                        transaction.delete(StorageTables.connection(owner, drop.name()));
-                        return ControlReply.Done.DONE;
-                    }));
-        }
-        if (statement instanceof ConnectionStatement.Show show) {
-            return Transactions.run(
-                            context.kv(),
-                            transaction -> show.name()
-                                    .map(name -> find(transaction, name)
-                                            .map(uri -> List.<Object[]>of(row(name, uri))))
-                                    .orElseGet(() -> all(transaction)))
-                    .map(rows -> new ControlReply.Rows(COLUMNS, rows));
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case ConnectionStatement.Create create -> create(create, logIn);
+            case ConnectionStatement.Drop(String name) ->
+                Transactions.run(context.kv(), transaction -> drop(transaction, name));
+            case ConnectionStatement.Show(Optional<String> name) ->
+                Transactions.run(context.kv(), transaction -> show(transaction, name));
+        };
+    }
+
+    private Promise<ControlReply> drop(KvTransaction transaction, String name) {
+        return find(transaction, name)
+                .then(_ -> transaction.delete(StorageTables.connection(owner, name)))
+                .map(_ -> ControlReply.Done.DONE);
+    }
+
+    private Promise<ControlReply> show(KvTransaction transaction, Optional<String> only) {
+        return only.map(name ->
+                        find(transaction, name).map(uri -> List.<Object[]>of(row(name, uri))))
+                .orElseGet(() -> all(transaction))
+                .map(rows -> new ControlReply.Rows(COLUMNS, rows));
     }
 
     /** The URI is used once, so that a wrong one fails here and not in a backup or a stream. */

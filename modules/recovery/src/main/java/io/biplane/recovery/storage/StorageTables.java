@@ -27,12 +27,6 @@ public final class StorageTables {
         return KeyEncoding.tableSpan(prefix(owner), CONNECTIONS);
     }
 
-    /** All rows of userfiles, which a backup must not contain: it may be one of them. */
-    public static List<Span> userFiles(TenantId owner) {
-        return List.of(
-                userFileNames(owner), KeyEncoding.tableSpan(prefix(owner), USER_FILE_CONTENTS));
-    }
-
     public static Key connection(TenantId owner, String name) {
         return key(owner, CONNECTIONS, name);
     }
