@@ -45,7 +45,7 @@ class ChronologyTest {
                         "kv-1's write is due",
                         " to elect it in term 7 of main.kv/1",
                         " votes for ",
-                        " leads main.kv/1 in term 7",
+                        " was elected leader of main.kv/1 in term 7",
                         "kv-1's write is answered",
                         "kv.max < 1s: ")
                 .doesNotContain("tenant.");
@@ -148,9 +148,20 @@ class ChronologyTest {
     @Test
     void a_client_that_moves_is_told_from_one_that_comes_back() {
         assertThat(Sentences.change("clients-kv", "session.moved client=kv-3 from=n3 to=n2"))
-                .isEqualTo("kv-3 leaves n3 and connects to n2");
+                .isEqualTo("kv-3 moved from n3 to n2");
         assertThat(Sentences.change("clients-kv", "client.reconnected client=kv-3 from=n2 to=n2"))
-                .isEqualTo("kv-3 reconnects to n2");
+                .isEqualTo("kv-3 reconnected to n2");
+    }
+
+    @Test
+    void a_field_may_have_spaces_and_an_empty_detail_is_left_out() {
+        assertThat(Sentences.change(
+                        "n1", "job.status scope=app job=7 type=SCHEMA CHANGE status=failed"))
+                .isEqualTo("a SCHEMA CHANGE job of app has the status failed (job 7, on n1)");
+        assertThat(Sentences.change("n1", "clock.unreliable reason=its offset=2s"))
+                .isEqualTo("n1 found its clock unreliable: its offset=2s");
+        assertThat(Sentences.change("n1", "drain.phase node=n1 tenant= phase=leases"))
+                .isEqualTo("the drain of n1 entered the phase leases");
     }
 
     @Test
