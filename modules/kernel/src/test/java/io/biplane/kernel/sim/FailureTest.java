@@ -8,6 +8,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.Behaviors;
 
+import io.biplane.base.async.Problem;
+import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,28 @@ class FailureTest {
         assertThatThrownBy(() -> simulation.runUntil(200 * MS)).isInstanceOf(RunStopped.class);
         assertThatThrownBy(simulation::step).isInstanceOf(RunStopped.class);
     }
+
+    @Test
+    void when_nobodyReadsTheFailureOfAPromise_then_theRunStopsWhereItFails() {
+        Promise<String> reply = Promise.pending();
+        reply.map(String::length).detach();
+        RunStopped stopped = runInto(_ -> reply.fail(new Refusal("no such range")));
+        assertThat(stopped)
+                .hasMessageContainingAll("nobody reads this failure", "no such range")
+                .hasCauseInstanceOf(InvariantViolation.class);
+        assertThat(stopped.atNanos()).isEqualTo(5 * MS);
+        assertThat(stopped.host()).isEqualTo("n1");
+    }
+
+    @Test
+    void when_theFailureOfADetachedPromiseIsRecovered_then_theRunGoesOn() {
+        Promise<String> reply = Promise.pending();
+        reply.recover(Refusal.class, _ -> Promise.ready("")).detach();
+        assertThat(runInto(_ -> reply.fail(new Refusal("no such range")))).isNull();
+        assertThat(reply.isComplete()).isTrue();
+    }
+
+    private record Refusal(String message) implements Problem {}
 
     @Test
     void when_theViolationIsNestedInAnotherException_then_theRunStillStops() {
