@@ -37,15 +37,6 @@ record Txn(int id, Operation operation, List<Step> steps) {
         return "T" + operation.span().invokeIndex();
     }
 
-    boolean writes(Object key) {
-        for (Step step : steps) {
-            if (!step.isRead() && step.key().equals(key)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Reads the transaction of an operation. */
     static Txn parse(int id, Operation operation, TxnWorkload workload)
             throws ModelMismatchException {

@@ -262,9 +262,4 @@ final class Execution {
             waits[to] += by;
         }
     }
-
-    /** Whether an edge is there only because it was assumed. */
-    boolean isAssumed(int from, int to) {
-        return assumed.getOrDefault(from, Collections.emptyMap()).containsKey(to);
-    }
 }

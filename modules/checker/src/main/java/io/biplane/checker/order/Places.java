@@ -135,10 +135,6 @@ final class Places {
         to[edges++] = target;
     }
 
-    int edges() {
-        return edges;
-    }
-
     /** Where the edges of a place begin among the targets; as many and one more. */
     int[] first() {
         build();

@@ -1,6 +1,5 @@
 package io.biplane.checker.verdict;
 
-import java.util.List;
 import java.util.Locale;
 
 /** The three answers, best first. */
@@ -26,10 +25,5 @@ public enum Validity {
     /** The word in results. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** The worst of several; valid if there are none. */
-    public static Validity worst(List<Validity> all) {
-        return all.stream().max(Enum::compareTo).orElse(VALID);
     }
 }

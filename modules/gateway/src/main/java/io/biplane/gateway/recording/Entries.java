@@ -2,7 +2,6 @@ package io.biplane.gateway.recording;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.gateway.folder.FolderBoundary;
 import io.biplane.kernel.inbox.RecordedInput;
 import io.biplane.sql.types.Bytes;
@@ -36,13 +35,10 @@ final class Entries {
     private static final int PORTS = 5;
 
     private static final int TEXT = 0;
-    /** Read only, like {@link #CONNECTED_LOCALLY}: a connection without its secrets. */
-    private static final int CONNECTED = 1;
-
     private static final int RECEIVED = 2;
     private static final int READ = 3;
     private static final int HUNG_UP = 4;
-    private static final int CONNECTED_LOCALLY = 5;
+
     private static final int CONNECTED_WITH_SECRETS = 6;
     private static final int FILE_REPLY = 7;
 
@@ -105,22 +101,21 @@ final class Entries {
     }
 
     private static void write(BorderInput input, ByteWriter out) {
-        if (input instanceof BorderInput.Connected connected) {
-            out.u8(CONNECTED_WITH_SECRETS)
-                    .varint(connected.connection())
-                    .text(connected.node())
-                    .bool(connected.isLocal());
-            connected.secrets().write(out);
-        } else if (input instanceof BorderInput.Received received) {
-            out.u8(RECEIVED)
-                    .varint(received.connection())
-                    .varBytes(received.bytes().array());
-        } else if (input instanceof BorderInput.Read read) {
-            out.u8(READ).varint(read.connection()).varint(read.count());
-        } else if (input instanceof BorderInput.HungUp hungUp) {
-            out.u8(HUNG_UP).varint(hungUp.connection());
-        } else {
-            throw InvariantViolation.noCase(input);
+        switch (input) {
+            case BorderInput.Connected connected -> {
+                out.u8(CONNECTED_WITH_SECRETS)
+                        .varint(connected.connection())
+                        .text(connected.node())
+                        .bool(connected.isLocal());
+                connected.secrets().write(out);
+            }
+            case BorderInput.Received received ->
+                out.u8(RECEIVED)
+                        .varint(received.connection())
+                        .varBytes(received.bytes().array());
+            case BorderInput.Read read ->
+                out.u8(READ).varint(read.connection()).varint(read.count());
+            case BorderInput.HungUp hungUp -> out.u8(HUNG_UP).varint(hungUp.connection());
         }
     }
 
@@ -154,9 +149,6 @@ final class Entries {
         int kind = in.u8();
         return switch (kind) {
             case TEXT -> in.text();
-            case CONNECTED, CONNECTED_LOCALLY ->
-                new BorderInput.Connected(
-                        in.varint(), in.text(), kind == CONNECTED_LOCALLY, ConnectionSecrets.NONE);
             case CONNECTED_WITH_SECRETS ->
                 new BorderInput.Connected(
                         in.varint(), in.text(), in.bool(), ConnectionSecrets.read(in));

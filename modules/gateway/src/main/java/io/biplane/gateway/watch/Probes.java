@@ -30,9 +30,6 @@ import java.util.function.Consumer;
 public final class Probes {
     private static final long INTERVAL_NANOS = 1_000_000_000L;
 
-    /** Changes that are kept per ability. */
-    private static final int KEPT = 1_000;
-
     private final LiveRun run;
     private final RangeHealth ranges;
     /** The virtual clusters that have ever served. */
@@ -59,7 +56,7 @@ public final class Probes {
     private final class Probe {
         private final String virtualCluster;
         private final Ability ability;
-        private final List<State> history = new ArrayList<>();
+        private Optional<State> last = Optional.empty();
         private long sent;
         private boolean isPending;
 
@@ -106,19 +103,14 @@ public final class Probes {
             }
             boolean isNews = last().map(State::works).orElse(true) != failure.isEmpty();
             State state = new State(virtualCluster, ability, run.sinceZeroNanos(), failure);
-            history.add(state);
-            if (history.size() > KEPT) {
-                history.remove(0);
-            }
+            last = Optional.of(state);
             if (isNews) {
                 listeners.forEach(listener -> listener.accept(state));
             }
         }
 
         Optional<State> last() {
-            return history.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(history.get(history.size() - 1));
+            return last;
         }
     }
 
@@ -174,10 +166,6 @@ public final class Probes {
         }
     }
 
-    public boolean isRunning() {
-        return isRunning;
-    }
-
     private void round() {
         for (Plane plane : planes.values()) {
             Optional<SimNode> node = Availability.toAsk(
@@ -196,13 +184,6 @@ public final class Probes {
     /** The current state; empty if it has not been probed. */
     public Optional<State> state(String virtualCluster, Ability ability) {
         return probe(virtualCluster, ability).flatMap(Probe::last);
-    }
-
-    /** The states so far, oldest first. */
-    public List<State> history(String virtualCluster, Ability ability) {
-        return probe(virtualCluster, ability)
-                .map(probe -> List.copyOf(probe.history))
-                .orElse(List.of());
     }
 
     private Optional<Probe> probe(String virtualCluster, Ability ability) {

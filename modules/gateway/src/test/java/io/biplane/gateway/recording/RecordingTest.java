@@ -61,9 +61,9 @@ class RecordingTest {
         assertThat(read.marks()).containsExactly(new Mark(10, 5, 1), new Mark(400, 1L << 51, -2));
     }
 
-    /** Commit 0178fbfef recorded it: psql at the load balancer, psql at a unix socket, a line. */
+    /** In the bytes of release 0.2.0: psql at the load balancer, psql at a unix socket, a line. */
     @Test
-    void when_aRecordingHasNoConnectionSecrets_then_itOpensWhole() throws Exception {
+    void when_aRecordingIsOfFormat1_then_itOpensWhole() throws Exception {
         RecordedSession read = RecordedSession.read(
                 Path.of(getClass().getResource("/recording-1/session").toURI()));
         List<Object> inputs = read.inputs().stream().map(RecordedInput::payload).toList();

@@ -25,11 +25,6 @@ public record CostModel(long taskNanos, long packetNanos, long byteNanosPerThous
         return new CostModel(0, 0, 0);
     }
 
-    /** Costs of an ordinary server, see the parameters. */
-    public static CostModel typical() {
-        return new CostModel(150, 5_000, 500);
-    }
-
     /** Work of sending one packet. */
     public long sendNanos(int bytes) {
         return packetNanos + bytes * byteNanosPerThousand / 1_000;

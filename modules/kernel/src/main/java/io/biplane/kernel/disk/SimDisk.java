@@ -425,11 +425,6 @@ public final class SimDisk {
         note("disk.sync_latency", spec.sync().toString());
     }
 
-    /** How fast the disk is when no fault says otherwise. */
-    public DeviceSpec device() {
-        return device;
-    }
-
     /** Time the device was at work since it was made, in nanoseconds. */
     public long busyNanos() {
         return queue.busyNanos(loop.nowNanos());

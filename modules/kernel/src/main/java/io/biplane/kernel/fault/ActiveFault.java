@@ -32,11 +32,6 @@ public final class ActiveFault {
         return fault;
     }
 
-    /** Name of the machine. */
-    public String host() {
-        return faults.host();
-    }
-
     /** Virtual instant it came into force. */
     public long sinceNanos() {
         return sinceNanos;

@@ -32,11 +32,6 @@ public final class NodeLog {
         return new NodeLog(LoggerFactory.getLogger(owner), tags);
     }
 
-    /** The same log with other tags. */
-    public NodeLog tagged(String otherTags) {
-        return new NodeLog(logger, otherTags);
-    }
-
     /** Something an operator wants to know; {@code {}} stands for an argument. */
     public void info(String text, Object... arguments) {
         write(logger.atInfo(), text, arguments);
@@ -45,11 +40,6 @@ public final class NodeLog {
     /** Something an operator should look at. */
     public void warn(String text, Object... arguments) {
         write(logger.atWarn(), text, arguments);
-    }
-
-    /** Something only a developer wants to know. */
-    public void debug(String text, Object... arguments) {
-        write(logger.atDebug(), text, arguments);
     }
 
     private void write(LoggingEventBuilder event, String text, Object... arguments) {

@@ -83,11 +83,6 @@ public final class EventLoop implements SimulationContext {
         return stepCount;
     }
 
-    /** Events and ready tasks that wait. */
-    public int pendingCount() {
-        return queue.size() + ready.size();
-    }
-
     public Trace trace() {
         return trace;
     }

@@ -12,7 +12,7 @@ public final class ActiveRule {
     private final String name;
     private final Rule rule;
     private final Rule.Loss loss;
-    private final long sinceNanos;
+
     private long endsAtNanos = Long.MAX_VALUE;
     /** Told of its end, in the order they asked. */
     private final List<Runnable> listeners = new ArrayList<>();
@@ -23,17 +23,11 @@ public final class ActiveRule {
         this.name = name;
         this.rule = rule;
         this.loss = loss;
-        this.sinceNanos = loop.nowNanos();
     }
 
     /** Name given when it was added, such as {@code partition(n1|n2,n3)}. */
     public String name() {
         return name;
-    }
-
-    /** Virtual instant it came into force. */
-    public long sinceNanos() {
-        return sinceNanos;
     }
 
     /** Virtual instant it ends; {@code Long.MAX_VALUE} when it stays until ended by hand. */

@@ -82,7 +82,6 @@ final class Connections {
 
     private void refuse(Peer from, Peer target, WireMessage reason) {
         Packet refusal = new Packet.Refusal(network, target, from, carried(reason));
-        network.counters().refused();
         network.send(refusal);
     }
 

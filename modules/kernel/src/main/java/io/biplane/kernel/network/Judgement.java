@@ -1,7 +1,5 @@
 package io.biplane.kernel.network;
 
-import io.biplane.base.invariant.InvariantViolation;
-
 /** What all rules together say about one packet. */
 final class Judgement {
     private String reason = "pass";
@@ -16,17 +14,15 @@ final class Judgement {
             return;
         }
         reason = rule;
-        if (verdict instanceof PacketVerdict.Drop) {
-            drop = true;
-        } else if (verdict instanceof PacketVerdict.Corrupt) {
-            corrupt = true;
-        } else if (verdict instanceof PacketVerdict.Delay delay) {
-            delayNanos += delay.nanos();
-            inOrder &= delay.inOrder();
-        } else if (verdict instanceof PacketVerdict.Duplicate duplicate) {
-            copies += duplicate.copies();
-        } else {
-            throw InvariantViolation.noCase(verdict);
+        switch (verdict) {
+            case PacketVerdict.Pass _ -> {}
+            case PacketVerdict.Drop _ -> drop = true;
+            case PacketVerdict.Corrupt _ -> corrupt = true;
+            case PacketVerdict.Delay delay -> {
+                delayNanos += delay.nanos();
+                inOrder &= delay.inOrder();
+            }
+            case PacketVerdict.Duplicate duplicate -> copies += duplicate.copies();
         }
     }
 

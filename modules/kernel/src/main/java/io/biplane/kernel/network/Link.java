@@ -407,7 +407,6 @@ final class Link {
 
     /** A message did not get through as it was sent; TCP may send it again. */
     void lost(Packet packet, String reason) {
-        network.counters().dropped();
         trace(packet, reason, TraceEvent.PacketVerdict.NEVER, ~traceWord);
     }
 

@@ -30,11 +30,6 @@ public record LinkSpec(Latency latency, double lossProbability, long bytesPerSec
         return new LinkSpec(latency, 0, 0);
     }
 
-    /** The same with another latency. */
-    public LinkSpec withLatency(Latency other) {
-        return new LinkSpec(other, lossProbability, bytesPerSecond);
-    }
-
     /** The same with another loss probability. */
     public LinkSpec withLoss(double probability) {
         return new LinkSpec(latency, probability, bytesPerSecond);

@@ -355,7 +355,6 @@ public final class Network {
         if (refused.from.isAlive()) {
             String host = refused.to.name();
             Peer self = refused.to.processOrNull();
-            counters.refused();
             sendFrom(
                     refused.to,
                     new Packet.Lost(
@@ -412,7 +411,6 @@ public final class Network {
 
     private void sendFrom(Endpoint from, Packet packet) {
         Link link = link(from, packet.to);
-        counters.sent();
         if (!arrivals.isEmpty()) {
             packet.bytes(); // counted now, while a handshake may still be part of it
         }
@@ -491,10 +489,5 @@ public final class Network {
     /** What loses most packets from one machine to another, for the trace. */
     String reason(Endpoint from, Endpoint to) {
         return rules.reason(from.name(), to.name());
-    }
-
-    /** Lets every endpoint be seen, in the order they were plugged in. */
-    public void forEachEndpoint(Consumer<Endpoint> action) {
-        endpoints.forEach(action);
     }
 }

@@ -306,10 +306,6 @@ public final class Host {
         return name;
     }
 
-    public HostSpec spec() {
-        return spec;
-    }
-
     public Cpu cpu() {
         return cpu;
     }

@@ -135,7 +135,7 @@ public final class WireCodecs {
             throw new CorruptDataException(
                     Reason.UNKNOWN_TYPE, "this build knows no message of type " + type);
         }
-        in.readFormatVersion(codec.version());
+        in.version(codec.version());
         return guarded(() -> codec.reader().apply(in), codec);
     }
 

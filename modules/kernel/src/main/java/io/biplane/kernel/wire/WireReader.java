@@ -13,20 +13,10 @@ public final class WireReader extends ByteReader {
     private static final int NAME_BYTES_MAX = 1_024;
 
     private final ActorRefs refs;
-    private int formatVersion = 1;
 
     public WireReader(byte[] bytes, int from, int to, ActorRefs refs) {
         super(bytes, from, to);
         this.refs = refs;
-    }
-
-    /** The version the message was written in, 1 up to its codec's. */
-    public int formatVersion() {
-        return formatVersion;
-    }
-
-    void readFormatVersion(int newest) {
-        formatVersion = version(newest);
     }
 
     /** A reference to an actor that takes messages of the type its writer knew. */

@@ -20,8 +20,8 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.job.Jobs;
-import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 

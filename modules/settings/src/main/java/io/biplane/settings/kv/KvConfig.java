@@ -51,22 +51,6 @@ public record KvConfig(
         return new KvConfig(changed, raft, leases, liveness, routing, replication);
     }
 
-    public KvConfig withLeases(LeaseTimings changed) {
-        return new KvConfig(clocks, raft, changed, liveness, routing, replication);
-    }
-
-    public KvConfig withLiveness(LivenessTimings changed) {
-        return new KvConfig(clocks, raft, leases, changed, routing, replication);
-    }
-
-    public KvConfig withRouting(RoutingTimings changed) {
-        return new KvConfig(clocks, raft, leases, liveness, changed, replication);
-    }
-
-    public KvConfig withRaft(RaftTimings changed) {
-        return new KvConfig(clocks, changed, leases, liveness, routing, replication);
-    }
-
     public KvConfig withReplication(ReplicationSettings changed) {
         return new KvConfig(clocks, raft, leases, liveness, routing, changed);
     }

@@ -40,11 +40,6 @@ public final class SettingsSnapshot {
         return own;
     }
 
-    /** The own value, if one is set. */
-    public Optional<String> ownValue(String name) {
-        return Optional.ofNullable(own.get(name));
-    }
-
     /** What the operator imposes on this virtual cluster, if anything. */
     public Optional<String> override(SettingDefinition setting) {
         if (setting.scope() == SettingScope.SYSTEM_ONLY) {

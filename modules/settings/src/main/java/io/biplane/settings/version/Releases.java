@@ -43,11 +43,6 @@ public final class Releases {
         return index(version) >= 0;
     }
 
-    /** All releases, oldest first. */
-    public static List<ClusterVersion> all() {
-        return IN_ORDER.stream().map(Release::version).toList();
-    }
-
     /**
      * The oldest active version a binary can run with: the release before it, and if that is an
      * Innovation release the Regular one before that. The first release supports itself only.

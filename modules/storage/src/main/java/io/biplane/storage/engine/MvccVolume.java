@@ -150,24 +150,17 @@ final class MvccVolume implements Damageable, Disposable {
     }
 
     private void perform(WriteOperation operation, UndoLog undo, boolean redo) {
-        if (operation instanceof WriteOperation.Put put) {
-            put(put.version(), undo, redo);
-        } else if (operation instanceof WriteOperation.PutLocal put) {
-            putLocal(put.key(), put.value(), undo);
-        } else if (operation instanceof WriteOperation.Remove remove) {
-            remove(remove.key(), remove.at(), (chain, index) -> removeAt(chain, index, undo));
-        } else if (operation instanceof WriteOperation.RemoveLocal remove) {
-            removeLocal(remove.key(), undo);
-        } else if (operation instanceof WriteOperation.Clear clear) {
-            clear(clear.span(), undo);
-        } else if (operation instanceof WriteOperation.ClearLocals clear) {
-            clearLocals(clear.span(), undo);
-        } else if (operation instanceof WriteOperation.CollectGarbage collect) {
-            collectGarbage(collect.span(), collect.threshold(), undo);
-        } else if (operation instanceof WriteOperation.Import load) {
-            load(load.snapshot(), undo, redo);
-        } else {
-            throw InvariantViolation.noCase(operation);
+        switch (operation) {
+            case WriteOperation.Put put -> put(put.version(), undo, redo);
+            case WriteOperation.PutLocal put -> putLocal(put.key(), put.value(), undo);
+            case WriteOperation.Remove remove ->
+                remove(remove.key(), remove.at(), (chain, index) -> removeAt(chain, index, undo));
+            case WriteOperation.RemoveLocal remove -> removeLocal(remove.key(), undo);
+            case WriteOperation.Clear clear -> clear(clear.span(), undo);
+            case WriteOperation.ClearLocals clear -> clearLocals(clear.span(), undo);
+            case WriteOperation.CollectGarbage collect ->
+                collectGarbage(collect.span(), collect.threshold(), undo);
+            case WriteOperation.Import load -> load(load.snapshot(), undo, redo);
         }
     }
 
@@ -293,17 +286,14 @@ final class MvccVolume implements Damageable, Disposable {
     /** Undoes one step; used when a batch does not fit and at power loss. */
     void takeBack(UndoLog.Step step) {
         UndoLog unused = new UndoLog();
-        if (step instanceof UndoLog.Added added) {
+        switch (step) {
             // Without a look at the value, which may have been damaged since.
-            remove(added.key(), added.at(), this::drop);
-        } else if (step instanceof UndoLog.Removed removed) {
-            put(removed.version(), unused, false);
-        } else if (step instanceof UndoLog.Local local && local.before().isPresent()) {
-            putLocal(local.key(), local.before().get(), unused);
-        } else if (step instanceof UndoLog.Local local) {
-            removeLocal(local.key(), unused);
-        } else {
-            throw InvariantViolation.noCase(step);
+            case UndoLog.Added added -> remove(added.key(), added.at(), this::drop);
+            case UndoLog.Removed removed -> put(removed.version(), unused, false);
+            case UndoLog.Local local
+            when local.before().isPresent() ->
+                putLocal(local.key(), local.before().get(), unused);
+            case UndoLog.Local local -> removeLocal(local.key(), unused);
         }
     }
 

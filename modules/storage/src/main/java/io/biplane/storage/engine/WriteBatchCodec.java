@@ -3,7 +3,6 @@ package io.biplane.storage.engine;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -75,34 +74,17 @@ public final class WriteBatchCodec {
     }
 
     private static void write(ByteWriter out, WriteOperation operation) {
-        if (operation instanceof WriteOperation.Put put) {
-            write(out, put.version());
-        } else if (operation instanceof WriteOperation.Remove remove) {
-            out.u8(REMOVE);
-            out.bytes(remove.key().bytes());
-            out.timestamp(remove.at());
-        } else if (operation instanceof WriteOperation.Clear clear) {
-            out.u8(CLEAR);
-            out.span(clear.span());
-        } else if (operation instanceof WriteOperation.CollectGarbage collect) {
-            out.u8(COLLECT_GARBAGE);
-            out.span(collect.span());
-            out.timestamp(collect.threshold());
-        } else if (operation instanceof WriteOperation.PutLocal put) {
-            out.u8(PUT_LOCAL);
-            out.bytes(put.key().bytes());
-            out.bytes(put.value());
-        } else if (operation instanceof WriteOperation.RemoveLocal remove) {
-            out.u8(REMOVE_LOCAL);
-            out.bytes(remove.key().bytes());
-        } else if (operation instanceof WriteOperation.ClearLocals clear) {
-            out.u8(CLEAR_LOCALS);
-            out.span(clear.span());
-        } else if (operation instanceof WriteOperation.Import load) {
-            out.u8(IMPORT);
-            write(out, load.snapshot());
-        } else {
-            throw InvariantViolation.noCase(operation);
+        switch (operation) {
+            case WriteOperation.Put put -> write(out, put.version());
+            case WriteOperation.Remove remove ->
+                out.u8(REMOVE).key(remove.key()).timestamp(remove.at());
+            case WriteOperation.Clear clear -> out.u8(CLEAR).span(clear.span());
+            case WriteOperation.CollectGarbage collect ->
+                out.u8(COLLECT_GARBAGE).span(collect.span()).timestamp(collect.threshold());
+            case WriteOperation.PutLocal put -> out.u8(PUT_LOCAL).key(put.key()).bytes(put.value());
+            case WriteOperation.RemoveLocal remove -> out.u8(REMOVE_LOCAL).key(remove.key());
+            case WriteOperation.ClearLocals clear -> out.u8(CLEAR_LOCALS).span(clear.span());
+            case WriteOperation.Import load -> write(out.u8(IMPORT), load.snapshot());
         }
     }
 

@@ -172,12 +172,10 @@ public final class PersistencePlugins {
         return ConfigFactory.parseMap(settings, "Raft logs on " + node);
     }
 
-    /** Plugins on files in {@code directory}, which is the node's own. */
-    public static Config files(String node, Path directory) {
-        return files(node, directory, ChronicleSizing.JOURNAL, ChronicleSizing.SNAPSHOTS);
-    }
-
-    /** As {@link #files(String, Path)}, with sizings for files that have to be made. */
+    /**
+     * Plugins on files in {@code directory}, which is the node's own. The sizings are for new
+     * files.
+     */
     public static Config files(
             String node,
             Path directory,
