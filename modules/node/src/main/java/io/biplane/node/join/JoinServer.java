@@ -111,17 +111,17 @@ public final class JoinServer extends AbstractBehavior<JoinServer.Command> {
      */
     private void raise(byte[] last, JoinProtocol.Ask ask) {
         long id = new ByteReader(last).i64() + 1;
-        kv.send(List.of(new KvRequest.ConditionalPut(LAST_ID, last, idBytes(id))))
-                .then(reply -> {
-                    if (reply instanceof BatchReply.Ok) {
-                        NodeId node = new NodeId(Math.toIntExact(id));
-                        ask.replyTo().tell(new JoinProtocol.Joined(seats.apply(node)));
-                    } else if (reply instanceof BatchReply.ConditionFailed other
-                            && other.actual().isPresent()) {
-                        raise(other.actual().get(), ask);
-                    }
-                })
-                .detach();
+        KvRequest put = new KvRequest.ConditionalPut(LAST_ID, last, idBytes(id));
+        kv.send(List.of(put)).then(reply -> onRaised(reply, id, ask)).detach();
+    }
+
+    private void onRaised(BatchReply reply, long id, JoinProtocol.Ask ask) {
+        if (reply instanceof BatchReply.Ok) {
+            NodeId node = new NodeId(Math.toIntExact(id));
+            ask.replyTo().tell(new JoinProtocol.Joined(seats.apply(node)));
+        } else if (reply instanceof BatchReply.ConditionFailed failed) {
+            failed.actual().ifPresent(actual -> raise(actual, ask));
+        }
     }
 
     private Behavior<Command> onAnswered(Answered answered) {

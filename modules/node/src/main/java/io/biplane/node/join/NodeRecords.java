@@ -20,6 +20,7 @@ import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Has this process's descriptor in the system keyspace, and learns from there who else has ever
@@ -83,28 +84,24 @@ public final class NodeRecords extends AbstractBehavior<NodeRecords.Command> {
     private Behavior<Command> exchange() {
         NodeDescriptor own = nodes.descriptor(nodes.self()).orElseThrow();
         KvRequest put = new KvRequest.Put(Keyspace.nodeRecord(own.id()), own.bytes());
-        kv.send(List.of(put))
-                .then(reply -> {
-                    if (reply instanceof BatchReply.Ok) {
-                        read();
-                    } else {
-                        timers.startSingleTimer(Again.INSTANCE, AGAIN);
-                    }
-                })
-                .detach();
+        KvRequest all = new KvRequest.Scan(Keyspace.NODE_RECORDS, Integer.MAX_VALUE, false);
+        send(put, _ -> send(all, this::onRecords));
         return this;
     }
 
-    private void read() {
-        KvRequest all = new KvRequest.Scan(Keyspace.NODE_RECORDS, Integer.MAX_VALUE, false);
-        kv.send(List.of(all))
+    private void onRecords(BatchReply.Ok reply) {
+        for (KvResponse.Row row : ((KvResponse.Rows) reply.responses().get(0)).rows()) {
+            nodes.add(NodeDescriptor.read(row.value()));
+        }
+        getContext().getSelf().tell(Done.INSTANCE);
+    }
+
+    /** After a refusal, the exchange starts again. */
+    private void send(KvRequest request, Consumer<BatchReply.Ok> next) {
+        kv.send(List.of(request))
                 .then(reply -> {
                     if (reply instanceof BatchReply.Ok ok) {
-                        for (KvResponse.Row row :
-                                ((KvResponse.Rows) ok.responses().get(0)).rows()) {
-                            nodes.add(NodeDescriptor.read(row.value()));
-                        }
-                        getContext().getSelf().tell(Done.INSTANCE);
+                        next.accept(ok);
                     } else {
                         timers.startSingleTimer(Again.INSTANCE, AGAIN);
                     }

@@ -6,7 +6,6 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
@@ -120,18 +119,13 @@ final class AdminStatement {
                                 : connecting(context, client, events, route))
                 .onMessage(Connection.class, connection -> {
                     look.cancel();
-                    return switch (connection.reply()) {
-                        case ConnectProtocol.Connected connected ->
-                            client.connected(context.getSelf(), connected.session(), events);
-                        case ConnectProtocol.Refused(
-                                String sqlState,
-                                String message,
-                                String hint) ->
-                            client.refused(
-                                    context.getSelf(), failure(state(sqlState), message, hint));
-                        case ConnectProtocol.Identified reply ->
-                            throw new InvariantViolation("an answer to no request: " + reply);
-                    };
+                    if (connection.reply() instanceof ConnectProtocol.Connected connected) {
+                        return client.connected(context.getSelf(), connected.session(), events);
+                    }
+                    ConnectProtocol.Refused refused = (ConnectProtocol.Refused) connection.reply();
+                    return client.refused(
+                            context.getSelf(),
+                            failure(state(refused.sqlState()), refused.message(), refused.hint()));
                 })
                 .build();
     }

@@ -421,9 +421,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
             case PeerRequest.RefreshRows(TenantId tenant) -> refreshOwn(request, tenant);
             case PeerRequest.RefreshNode() ->
                 setup.watch().tell(new ControlWatch.Refresh(await(request, 1), controlRead));
-            case PeerRequest.Validate validate -> {
-                reply(request, VersionRules.refusalByNode(setup.binary(), validate.to()));
-            }
+            case PeerRequest.Validate(var to) ->
+                reply(request, VersionRules.refusalByNode(setup.binary(), to));
             case PeerRequest.Bump(var to) -> {
                 ActorRef<Command> self = getContext().getSelf();
                 // It may have been started with another binary since it was asked.

@@ -116,9 +116,7 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
 
     private void onRead(BatchReply reply, List<Refresh> served) {
         isReading = false;
-        if (!(reply instanceof BatchReply.Ok)) {
-            pace.wake();
-        }
+
         if (reply instanceof BatchReply.Ok ok) {
             ControlState state = ControlRows.system(ok.responses());
             listener.tell(state);
@@ -128,13 +126,15 @@ final class ControlWatch extends AbstractBehavior<ControlWatch.Command> {
             if (!waiting.isEmpty()) {
                 read();
             }
-        } else if (reply instanceof BatchReply.RefreshFailed
+            return;
+        }
+        pace.wake();
+        waiting.addAll(served);
+        if (reply instanceof BatchReply.RefreshFailed
                 || reply instanceof BatchReply.BeforeGcThreshold) {
-            waiting.addAll(served);
             spanConfigs.invalidate();
             read();
         } else {
-            waiting.addAll(served);
             timers.startSingleTimer(Timer.RETRY, RETRY_DELAY);
         }
     }
