@@ -126,9 +126,10 @@ final class ControlChecks {
     }
 
     static String text(TenantSpec spec, ControlStatement.Quoting quoting) {
-        if (spec instanceof TenantSpec.ByName byName) {
-            return quoting.name(byName.name());
-        }
-        return spec instanceof TenantSpec.ById byId ? "[" + byId.id() + "]" : "ALL";
+        return switch (spec) {
+            case TenantSpec.ByName(String name) -> quoting.name(name);
+            case TenantSpec.ById(long id) -> "[" + id + "]";
+            case TenantSpec.All _ -> "ALL";
+        };
     }
 }

@@ -261,6 +261,9 @@ public sealed interface Statement
     /** Statements on the session itself. */
     sealed interface Session extends Statement {}
 
+    /** Statements that change session variables or the modes of a transaction. */
+    sealed interface Setting extends Session {}
+
     record Begin(TransactionModes modes) implements Session {}
 
     /** What BEGIN or SET TRANSACTION specifies; each is absent if it is not written. */
@@ -302,9 +305,9 @@ public sealed interface Statement
      * {@code value} is empty for DEFAULT and RESET; {@code isLocal} if it ends with the
      * transaction.
      */
-    record SetVariable(Name variable, Optional<String> value, boolean isLocal) implements Session {}
+    record SetVariable(Name variable, Optional<String> value, boolean isLocal) implements Setting {}
 
-    enum ResetAll implements Session {
+    enum ResetAll implements Setting {
         RESET_ALL
     }
 
@@ -312,7 +315,7 @@ public sealed interface Statement
      * {@code SET TRANSACTION}, or {@code SET SESSION CHARACTERISTICS} for all transactions to come.
      */
     record SetTransaction(boolean isForSession, TransactionModes modes, int position)
-            implements Session {}
+            implements Setting {}
 
     /** {@code variable} is empty for ALL. */
     record ShowVariable(Optional<Name> variable) implements Session {}

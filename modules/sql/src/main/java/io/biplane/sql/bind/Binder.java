@@ -1,6 +1,5 @@
 package io.biplane.sql.bind;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -104,26 +103,14 @@ public final class Binder {
     }
 
     static BoundStatement bind(Statement.Plannable statement, BindingContext context) {
-        if (statement instanceof Statement.Select select) {
-            return new QueryBinder(context).bind(select);
-        }
-        if (statement instanceof Statement.SplitPoints points) {
-            return new SplitPointsBinder(context, points).bind();
-        }
-        if (statement instanceof Statement.WithChanges with) {
-            return WithChangesBinder.bind(with, context);
-        }
-        ChangeBinder changes = new ChangeBinder(context);
-        if (statement instanceof Statement.Insert insert) {
-            return changes.insert(insert);
-        }
-        if (statement instanceof Statement.Update update) {
-            return changes.update(update);
-        }
-        if (statement instanceof Statement.Delete delete) {
-            return changes.delete(delete);
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case Statement.Select select -> new QueryBinder(context).bind(select);
+            case Statement.SplitPoints points -> new SplitPointsBinder(context, points).bind();
+            case Statement.WithChanges with -> WithChangesBinder.bind(with, context);
+            case Statement.Insert insert -> new ChangeBinder(context).insert(insert);
+            case Statement.Update update -> new ChangeBinder(context).update(update);
+            case Statement.Delete delete -> new ChangeBinder(context).delete(delete);
+        };
     }
 
     /**

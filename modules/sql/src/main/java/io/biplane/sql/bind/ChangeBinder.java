@@ -40,16 +40,18 @@ final class ChangeBinder {
         TableDescriptor table = changed(target, insert.table());
         List<Integer> given = givenOrdinals(insert, table);
         Rel source;
-        if (insert.source() instanceof Statement.FromSelect select
-                && select.select().body() instanceof Query.Values values
-                && select.select()
-                        .equals(new Statement.Select(List.of(), values, Query.Ordering.NONE))) {
-            source = values(values, table, given, insert);
-        } else if (insert.source() instanceof Statement.FromSelect select) {
-            source = fromSelect(select.select(), table, given, insert);
-        } else {
-            given = List.of();
-            source = new Rel.Values(List.of(row(table, given, List.of())));
+        switch (insert.source()) {
+            case Statement.FromSelect select
+            when select.select().body() instanceof Query.Values values
+                    && select.select()
+                            .equals(new Statement.Select(List.of(), values, Query.Ordering.NONE)) ->
+                source = values(values, table, given, insert);
+            case Statement.FromSelect(Statement.Select select) ->
+                source = fromSelect(select, table, given, insert);
+            case Statement.DefaultValues _ -> {
+                given = List.of();
+                source = new Rel.Values(List.of(row(table, given, List.of())));
+            }
         }
         ConflictBinder conflicts =
                 new ConflictBinder(context, table, target.scope(), insert.conflict());
@@ -303,25 +305,27 @@ final class ChangeBinder {
         List<Scalar> columns = new ArrayList<>();
         List<Output> outputs = new ArrayList<>();
         for (Query.Item item : items) {
-            if (item instanceof Query.Star star) {
-                for (Scalar.Column column : target.scope().expand(star)) {
-                    columns.add(column);
-                    outputs.add(new Output(column.name(), column.type()));
+            switch (item) {
+                case Query.Star star -> {
+                    for (Scalar.Column column : target.scope().expand(star)) {
+                        columns.add(column);
+                        outputs.add(new Output(column.name(), column.type()));
+                    }
                 }
-            } else {
-                Query.Value value = (Query.Value) item;
-                Scalar scalar = exprs.bind(value.expr());
-                if (scalar.type().kind() == Kind.UNKNOWN) {
-                    scalar = exprs.coercion()
-                            .implicit(
-                                    scalar,
-                                    io.biplane.sql.types.SqlType.STRING,
-                                    value.expr().position())
-                            .orElse(scalar);
+                case Query.Value(Expr expr, Optional<String> alias) -> {
+                    Scalar scalar = exprs.bind(expr);
+                    if (scalar.type().kind() == Kind.UNKNOWN) {
+                        scalar = exprs.coercion()
+                                .implicit(
+                                        scalar,
+                                        io.biplane.sql.types.SqlType.STRING,
+                                        expr.position())
+                                .orElse(scalar);
+                    }
+                    columns.add(scalar);
+                    String name = alias.orElseGet(() -> OutputNames.of(expr));
+                    outputs.add(new Output(name, scalar.type()));
                 }
-                columns.add(scalar);
-                String name = value.alias().orElseGet(() -> OutputNames.of(value.expr()));
-                outputs.add(new Output(name, scalar.type()));
             }
         }
         return new Returning(

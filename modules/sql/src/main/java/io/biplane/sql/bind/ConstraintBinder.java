@@ -150,7 +150,8 @@ final class ConstraintBinder {
                                             column,
                                             0);
                         case SET_DEFAULT -> new ChangeBinder(context).defaultValue(column);
-                        default -> new Scalar.Constant(Null.NULL, column.type().base());
+                        case SET_NULL, NO_ACTION, RESTRICT ->
+                            new Scalar.Constant(Null.NULL, column.type().base());
                     });
         }
         return values;

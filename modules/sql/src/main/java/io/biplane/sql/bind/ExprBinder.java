@@ -1,6 +1,5 @@
 package io.biplane.sql.bind;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.error.SqlException;
@@ -104,70 +103,54 @@ final class ExprBinder {
     }
 
     private Scalar bindOne(Expr expr) {
-        if (expr instanceof Expr.ColumnName column) {
-            return aggregates.met(scope.resolve(column), column.position());
-        }
-        if (expr instanceof Expr.Placeholder placeholder) {
-            return parameters.reference(placeholder.number());
-        }
-        if (expr instanceof Expr.Binary binary) {
-            return binary(binary);
-        }
-        if (expr instanceof Expr.FunctionCall call) {
-            return functions.bind(call);
-        }
-        if (expr instanceof Expr.IsTest is) {
-            return isTest(is);
-        }
-        if (expr instanceof Expr.Unary unary) {
-            return unary(unary);
-        }
-        if (expr instanceof Expr.Cast cast) {
-            return cast(cast);
-        }
-        if (expr instanceof Expr.Case choice) {
-            return choice(choice);
-        }
-        if (expr instanceof Expr.Default value) {
-            throw new SqlException(
-                    SqlState.SYNTAX_ERROR,
-                    "DEFAULT can only appear in a VALUES list within INSERT or on the right"
-                            + " side of a SET",
-                    value.position());
-        }
-        return expr instanceof Expr.Literal literal ? Literals.bind(literal) : rare(expr);
-    }
+        return switch (expr) {
+            case Expr.ColumnName column -> aggregates.met(scope.resolve(column), column.position());
+            case Expr.Placeholder placeholder -> parameters.reference(placeholder.number());
+            case Expr.Binary binary -> binary(binary);
+            case Expr.FunctionCall call -> functions.bind(call);
+            case Expr.IsTest is -> isTest(is);
+            case Expr.Unary unary -> unary(unary);
+            case Expr.Cast cast -> cast(cast);
+            case Expr.Case choice -> choice(choice);
+            case Expr.Default(int position) ->
+                throw new SqlException(
+                        SqlState.SYNTAX_ERROR,
+                        "DEFAULT can only appear in a VALUES list within INSERT or on the right"
+                                + " side of a SET",
+                        position);
+            case Expr.Literal literal -> Literals.bind(literal);
+            case Expr.Aggregated aggregated -> aggregates.within(() -> functions.bind(aggregated));
+            case Expr.Row _ -> new RowBinder(this).bind(expr);
+            case Expr _ when RowBinder.isAbout(expr) -> new RowBinder(this).bind(expr);
 
-    /** Apart from the others, so that a long chain of operators takes little of the stack. */
-    private Scalar rare(Expr expr) {
-        if (expr instanceof Expr.Aggregated aggregated) {
-            return aggregates.within(() -> functions.bind(aggregated));
-        }
-        if (expr instanceof Expr.Row || RowBinder.isAbout(expr)) {
-            return new RowBinder(this).bind(expr);
-        }
-        if (expr instanceof Expr.Windowed windowed) {
-            aggregates.checkWindow(windowed.position());
-            return WindowBinder.bind(windowed, this);
-        }
-        if (expr instanceof Expr.Collate collate) {
-            return collate(collate);
-        }
-        if (expr instanceof Expr.Quantified quantified
-                && quantified.over() instanceof Expr.ArrayQuantity over) {
-            Scalar operand = bind(quantified.operand());
-            return quantified(
-                    quantified,
-                    operand,
-                    arrays.settled(bind(over.array()), operand, quantified.position()));
-        }
-        if (expr instanceof Expr.Subquery
-                || expr instanceof Expr.Exists
-                || expr instanceof Expr.ArrayQuery
-                || expr instanceof Expr.Quantified) {
-            return query(expr);
-        }
-        return predicate(expr);
+            case Expr.Windowed windowed -> {
+                aggregates.checkWindow(windowed.position());
+                yield WindowBinder.bind(windowed, this);
+            }
+            case Expr.Collate collate -> collate(collate);
+            case Expr.Quantified quantified
+            when quantified.over() instanceof Expr.ArrayQuantity over -> {
+                Scalar operand = bind(quantified.operand());
+                yield quantified(
+                        quantified,
+                        operand,
+                        arrays.settled(bind(over.array()), operand, quantified.position()));
+            }
+            case Expr.Subquery _, Expr.Exists _, Expr.ArrayQuery _, Expr.Quantified _ ->
+                query(expr);
+            case Expr.IsDistinct is -> isDistinct(is);
+            case Expr.Between between -> between(between);
+            case Expr.InList in -> in(in);
+            case Expr.Like like -> like(like);
+            case Expr.ArrayLiteral array -> arrayLiteral(array);
+            case Expr.Subscript subscript ->
+                arrays.subscript(
+                        bind(subscript.array()),
+                        bind(subscript.index()),
+                        Positions.start(subscript.array()),
+                        subscript.position());
+            case Expr.Field field -> field(field);
+        };
     }
 
     /** {@code = ANY} of a known array is IN, which the planner turns into keys. */
@@ -196,35 +179,6 @@ final class ExprBinder {
         SubqueryBinder binder = queries.orElseThrow(
                 () -> Unsupported.SUBQUERY_HERE.at(expr.position()).toException());
         return binder.bind(expr, this);
-    }
-
-    private Scalar predicate(Expr expr) {
-        if (expr instanceof Expr.IsDistinct is) {
-            return isDistinct(is);
-        }
-        if (expr instanceof Expr.Between between) {
-            return between(between);
-        }
-        if (expr instanceof Expr.InList in) {
-            return in(in);
-        }
-        if (expr instanceof Expr.Like like) {
-            return like(like);
-        }
-        if (expr instanceof Expr.ArrayLiteral array) {
-            return arrayLiteral(array);
-        }
-        if (expr instanceof Expr.Subscript subscript) {
-            return arrays.subscript(
-                    bind(subscript.array()),
-                    bind(subscript.index()),
-                    Positions.start(subscript.array()),
-                    subscript.position());
-        }
-        if (expr instanceof Expr.Field field) {
-            return field(field);
-        }
-        throw InvariantViolation.noCase(expr);
     }
 
     /** A record is a list whose elements have names. */

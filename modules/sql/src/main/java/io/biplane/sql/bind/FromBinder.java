@@ -74,40 +74,40 @@ final class FromBinder {
     }
 
     private Bound item(Query.Source source) {
-        if (source instanceof Query.Join join) {
-            return join(join);
-        }
-        if (source instanceof Query.Derived derived) {
-            return derived(derived, context);
-        }
-        if (source instanceof Query.Function function) {
-            Bound bound = function(function, context);
-            return new Bound(bound.rel(), bound.scope().within(context.frame()));
-        }
-        if (source instanceof Query.Shown shown) {
-            // The session has put the statement's rows into a common table.
-            Query.TableName name = new Query.TableName(List.of(shown.text()), shown.position());
-            if (context.commonTable(name).isEmpty()) {
-                throw SqlError.unsupported(
-                                shown.text() + " in this statement",
-                                "Read it with a SELECT of its own.",
-                                shown.position())
-                        .toException();
+        return switch (source) {
+            case Query.Join join -> join(join);
+            case Query.Derived derived -> derived(derived, context);
+            case Query.Function function -> {
+                Bound bound = function(function, context);
+                yield new Bound(bound.rel(), bound.scope().within(context.frame()));
             }
-            return bind(new Query.Table(name, shown.alias()));
-        }
-        Query.Table table = (Query.Table) source;
-        Optional<BindingContext.CommonTable> common = context.commonTable(table.name());
-        if (common.isEmpty()) {
-            return relation(context.table(table.name()), table.name(), table.alias());
-        }
-        List<SqlType> types = common.get().outputs().stream().map(Output::type).toList();
-        Bound bound = named(
-                new Rel.WithScan(common.get().id(), types),
-                common.get().outputs(),
-                table.alias().orElse(new Query.Alias(table.name().table(), List.of())),
-                table.name().position());
-        return new Bound(bound.rel(), bound.scope().within(context.frame()));
+            case Query.Shown shown -> {
+                // The session has put the statement's rows into a common table.
+                Query.TableName name = new Query.TableName(List.of(shown.text()), shown.position());
+                if (context.commonTable(name).isEmpty()) {
+                    throw SqlError.unsupported(
+                                    shown.text() + " in this statement",
+                                    "Read it with a SELECT of its own.",
+                                    shown.position())
+                            .toException();
+                }
+                yield bind(new Query.Table(name, shown.alias()));
+            }
+            case Query.Table(Query.TableName name, Optional<Query.Alias> alias) -> {
+                Optional<BindingContext.CommonTable> common = context.commonTable(name);
+                if (common.isEmpty()) {
+                    yield relation(context.table(name), name, alias);
+                }
+                List<SqlType> types =
+                        common.get().outputs().stream().map(Output::type).toList();
+                Bound bound = named(
+                        new Rel.WithScan(common.get().id(), types),
+                        common.get().outputs(),
+                        alias.orElse(new Query.Alias(name.table(), List.of())),
+                        name.position());
+                yield new Bound(bound.rel(), bound.scope().within(context.frame()));
+            }
+        };
     }
 
     /** The table that a statement changes, under its alias; 42P01 if there is none of that name. */

@@ -44,20 +44,22 @@ public final class IndexNames {
     /** A table stands for its primary index. Fails with 42P01, 42704, 42702 or 42809. */
     public static Resolved resolve(
             CatalogSnapshot catalog, SearchPath path, RangeStatement.Relation relation) {
-        if (relation instanceof RangeStatement.OfTable table) {
-            return new Resolved(stored(catalog, path, table.name()), Optional.empty());
-        }
-        RangeStatement.OfIndex of = (RangeStatement.OfIndex) relation;
-        Name name = of.index();
-        of.table().ifPresent(table -> stored(catalog, path, table));
-        TableDescriptor owner = owner(
-                        catalog,
-                        path,
-                        new TableChange.IndexName(
-                                of.table(),
-                                new Query.TableName(List.of(name.text()), name.position())))
-                .orElseThrow(() -> undefined(name));
-        return new Resolved(owner, owner.index(name.text()));
+        return switch (relation) {
+            case RangeStatement.OfTable table ->
+                new Resolved(stored(catalog, path, table.name()), Optional.empty());
+            case RangeStatement.OfIndex of -> {
+                Name name = of.index();
+                of.table().ifPresent(table -> stored(catalog, path, table));
+                TableDescriptor owner = owner(
+                                catalog,
+                                path,
+                                new TableChange.IndexName(
+                                        of.table(),
+                                        new Query.TableName(List.of(name.text()), name.position())))
+                        .orElseThrow(() -> undefined(name));
+                yield new Resolved(owner, owner.index(name.text()));
+            }
+        };
     }
 
     /** The one table that has an index of that name; 42702 if several have. */

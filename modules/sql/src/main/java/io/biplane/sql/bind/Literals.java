@@ -1,6 +1,5 @@
 package io.biplane.sql.bind;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Bytes;
@@ -13,27 +12,21 @@ final class Literals {
     private Literals() {}
 
     static Scalar bind(Expr.Literal expr) {
-        if (expr instanceof Expr.IntegerLiteral literal) {
-            return integer(literal);
-        }
-        if (expr instanceof Expr.StringLiteral literal) {
-            return new Scalar.Constant(literal.value(), SqlType.UNKNOWN);
-        }
-        if (expr instanceof Expr.NullLiteral) {
-            return new Scalar.Constant(Null.NULL, SqlType.UNKNOWN);
-        }
-        if (expr instanceof Expr.BoolLiteral literal) {
-            return new Scalar.Constant(literal.value(), SqlType.BOOL);
-        }
-        if (expr instanceof Expr.DecimalLiteral literal) {
-            Object value = Kind.DECIMAL.parse(literal.text());
-            return new Scalar.Constant(value, SqlType.DECIMAL);
-        }
-        if (expr instanceof Expr.BytesLiteral literal) {
-            Object value = Bytes.fromHex(literal.hexDigits());
-            return new Scalar.Constant(value, SqlType.BYTES);
-        }
-        throw InvariantViolation.noCase(expr);
+        return switch (expr) {
+            case Expr.IntegerLiteral literal -> integer(literal);
+            case Expr.StringLiteral literal ->
+                new Scalar.Constant(literal.value(), SqlType.UNKNOWN);
+            case Expr.NullLiteral _ -> new Scalar.Constant(Null.NULL, SqlType.UNKNOWN);
+            case Expr.BoolLiteral literal -> new Scalar.Constant(literal.value(), SqlType.BOOL);
+            case Expr.DecimalLiteral literal -> {
+                Object value = Kind.DECIMAL.parse(literal.text());
+                yield new Scalar.Constant(value, SqlType.DECIMAL);
+            }
+            case Expr.BytesLiteral literal -> {
+                Object value = Bytes.fromHex(literal.hexDigits());
+                yield new Scalar.Constant(value, SqlType.BYTES);
+            }
+        };
     }
 
     /** Digits beyond 64 bits make a decimal. */

@@ -12,42 +12,40 @@ final class OutputNames {
      * The name of an output column that has no alias. Source: PostgreSQL's {@code FigureColname}.
      */
     static String of(Expr expr) {
-        if (expr instanceof Expr.ColumnName column) {
-            return column.column();
-        }
-        if (expr instanceof Expr.FunctionCall call) {
-            return call.name().substring(call.name().lastIndexOf('.') + 1);
-        }
-        if (expr instanceof Expr.Cast cast) {
-            return isNamed(cast.operand())
-                    ? of(cast.operand())
-                    : TypeNames.isBuiltIn(cast.type())
-                            ? TypeNames.resolve(cast.type()).kind().sqlName()
-                            : cast.type().name().substring(cast.type().name().indexOf('.') + 1);
-        }
-        if (expr instanceof Expr.Field field) {
-            return field.name();
-        }
-        if (expr instanceof Expr.Subquery subquery) {
-            return of(subquery.query().body());
-        }
-        if (expr instanceof Expr.Row) {
-            return "row";
-        }
-        if (expr instanceof Expr.Collate collate) {
-            return of(collate.operand());
-        }
-        if (expr instanceof Expr.Aggregated aggregated) {
-            return aggregated.call().name();
-        }
-        if (expr instanceof Expr.Windowed windowed) {
-            return of(windowed.call());
-        }
-        return expr instanceof Expr.Case
-                ? "case"
-                : expr instanceof Expr.Exists
-                        ? "exists"
-                        : expr instanceof Expr.ArrayQuery ? "array" : "?column?";
+        return switch (expr) {
+            case Expr.ColumnName column -> column.column();
+            case Expr.FunctionCall call -> call.name().substring(call.name().lastIndexOf('.') + 1);
+            case Expr.Cast cast ->
+                isNamed(cast.operand())
+                        ? of(cast.operand())
+                        : TypeNames.isBuiltIn(cast.type())
+                                ? TypeNames.resolve(cast.type()).kind().sqlName()
+                                : cast.type()
+                                        .name()
+                                        .substring(cast.type().name().indexOf('.') + 1);
+            case Expr.Field field -> field.name();
+            case Expr.Subquery subquery -> of(subquery.query().body());
+            case Expr.Row _ -> "row";
+            case Expr.Collate collate -> of(collate.operand());
+            case Expr.Aggregated aggregated -> aggregated.call().name();
+            case Expr.Windowed windowed -> of(windowed.call());
+            case Expr.Case _ -> "case";
+            case Expr.Exists _ -> "exists";
+            case Expr.ArrayQuery _ -> "array";
+            case Expr.Literal _,
+                    Expr.Placeholder _,
+                    Expr.Default _,
+                    Expr.Unary _,
+                    Expr.Binary _,
+                    Expr.IsTest _,
+                    Expr.IsDistinct _,
+                    Expr.Between _,
+                    Expr.InList _,
+                    Expr.Like _,
+                    Expr.ArrayLiteral _,
+                    Expr.Subscript _,
+                    Expr.Quantified _ -> "?column?";
+        };
     }
 
     /**

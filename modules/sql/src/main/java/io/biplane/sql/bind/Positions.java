@@ -40,24 +40,34 @@ final class Positions {
     static int start(Expr expr) {
         Expr first = expr;
         while (true) {
-            if (first instanceof Expr.Binary binary) {
-                first = binary.left();
-            } else if (first instanceof Expr.IsTest is) {
-                first = is.operand();
-            } else if (first instanceof Expr.Like like) {
-                first = like.operand();
-            } else if (first instanceof Expr.InList in) {
-                first = in.operand();
-            } else if (first instanceof Expr.Quantified quantified) {
-                first = quantified.operand();
-            } else if (first instanceof Expr.Subscript subscript) {
-                first = subscript.array();
-            } else if (first instanceof Expr.Between between) {
-                first = between.range().operand();
-            } else if (first instanceof Expr.IsDistinct is) {
-                first = is.left();
-            } else {
-                return first.position();
+            switch (first) {
+                case Expr.Binary binary -> first = binary.left();
+                case Expr.IsTest is -> first = is.operand();
+                case Expr.Like like -> first = like.operand();
+                case Expr.InList in -> first = in.operand();
+                case Expr.Quantified quantified -> first = quantified.operand();
+                case Expr.Subscript subscript -> first = subscript.array();
+                case Expr.Between between -> first = between.range().operand();
+                case Expr.IsDistinct is -> first = is.left();
+                case Expr.Literal _,
+                        Expr.ColumnName _,
+                        Expr.Placeholder _,
+                        Expr.Default _,
+                        Expr.Unary _,
+                        Expr.FunctionCall _,
+                        Expr.Case _,
+                        Expr.Cast _,
+                        Expr.Subquery _,
+                        Expr.Exists _,
+                        Expr.Row _,
+                        Expr.ArrayLiteral _,
+                        Expr.Field _,
+                        Expr.ArrayQuery _,
+                        Expr.Collate _,
+                        Expr.Aggregated _,
+                        Expr.Windowed _ -> {
+                    return first.position();
+                }
             }
         }
     }

@@ -107,17 +107,21 @@ final class QueryBinder {
     }
 
     private BoundStatement.Select body(Statement.Select select) {
-        if (select.body() instanceof Query.Block block) {
-            return block(block, select.ordering());
-        }
-        new LockingClauses(select.ordering().locking())
-                .forbidWith(
-                        select.body() instanceof Query.Values
-                                ? "VALUES"
-                                : "UNION/INTERSECT/EXCEPT");
-        BoundStatement.Select bound = select.body() instanceof Query.Values values
-                ? new ValuesBinder(context).bind(values, isOpen)
-                : setOperation((Query.SetOperation) select.body());
+        return switch (select.body()) {
+            case Query.Block block -> block(block, select.ordering());
+            case Query.Values values -> {
+                new LockingClauses(select.ordering().locking()).forbidWith("VALUES");
+                yield ordered(new ValuesBinder(context).bind(values, isOpen), select);
+            }
+            case Query.SetOperation operation -> {
+                new LockingClauses(select.ordering().locking())
+                        .forbidWith("UNION/INTERSECT/EXCEPT");
+                yield ordered(setOperation(operation), select);
+            }
+        };
+    }
+
+    private BoundStatement.Select ordered(BoundStatement.Select bound, Statement.Select select) {
         if (select.ordering().equals(Query.Ordering.NONE)) {
             return bound;
         }
@@ -277,17 +281,18 @@ final class QueryBinder {
 
     private void bindItems(List<Query.Item> items, Scope scope, ExprBinder exprs) {
         for (Query.Item item : items) {
-            if (item instanceof Query.Star star) {
-                for (Scalar.Column column : scope.expand(star)) {
-                    aggregates.met(column, star.position());
-                    add(column, column.name());
+            switch (item) {
+                case Query.Star star -> {
+                    for (Scalar.Column column : scope.expand(star)) {
+                        aggregates.met(column, star.position());
+                        add(column, column.name());
+                    }
                 }
-            } else {
-                Query.Value value = (Query.Value) item;
-                Scalar scalar = isOpen
-                        ? exprs.bind(value.expr())
-                        : settled(exprs, value.expr(), nextOutputType());
-                add(scalar, value.alias().orElseGet(() -> OutputNames.of(value.expr())));
+                case Query.Value(Expr expr, Optional<String> alias) -> {
+                    Scalar scalar =
+                            isOpen ? exprs.bind(expr) : settled(exprs, expr, nextOutputType());
+                    add(scalar, alias.orElseGet(() -> OutputNames.of(expr)));
+                }
             }
         }
     }

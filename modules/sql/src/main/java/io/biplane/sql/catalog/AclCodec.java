@@ -31,8 +31,7 @@ final class AclCodec {
         write(out, access.schema());
         for (SortedMap<String, Acl> defaults :
                 List.of(access.defaults(), access.schemaDefaults())) {
-            out.varint(defaults.size());
-            defaults.values().forEach(acl -> write(out, acl));
+            out.list(defaults.values(), acl -> write(out, acl));
         }
         if (!database.comments().equals(Comments.NONE)) {
             database.comments().write(out);

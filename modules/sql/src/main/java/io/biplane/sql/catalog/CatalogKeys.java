@@ -87,11 +87,4 @@ public final class CatalogKeys {
     public static Key nextTableId(Key tenantPrefix) {
         return KeyEncoding.int8PrimaryKey(tenantPrefix, ID_SEQUENCE_TABLE_ID, 0);
     }
-
-    /** Everything above: from the tenant's first key to its first user table. */
-    public static Span all(Key tenantPrefix) {
-        return new Span(
-                KeyEncoding.tablePrefix(tenantPrefix, UNLEASABLE_TABLE_ID),
-                KeyEncoding.tablePrefix(tenantPrefix, KeyEncoding.FIRST_USER_TABLE_ID));
-    }
 }

@@ -93,24 +93,21 @@ public record Constraints(List<Constraint> all, boolean wasReferenced) {
     }
 
     public byte[] encode() {
-        ByteWriter out = new ByteWriter(64).u8(FORMAT).bool(wasReferenced).varint(all.size());
-        for (Constraint one : all) {
-            out.text(one.name()).bool(one.isValidated());
-            write(out, one.columnIds());
-            if (one instanceof Constraint.ForeignKey key) {
-                out.bool(true).varint(key.tableId());
-                write(out, key.referencedIds());
-                out.bool(key.isMatchFull()).constant(key.onDelete()).constant(key.onUpdate());
-            } else {
-                out.bool(false).text(((Constraint.Check) one).sql());
-            }
-        }
-        return out.toBytes();
+        ByteWriter out = new ByteWriter(64).u8(FORMAT).bool(wasReferenced);
+        return out.list(all, one -> write(out, one)).toBytes();
     }
 
-    private static void write(ByteWriter out, List<Integer> ids) {
-        out.varint(ids.size());
-        ids.forEach(out::varint);
+    private static void write(ByteWriter out, Constraint one) {
+        out.text(one.name()).bool(one.isValidated()).list(one.columnIds(), id -> out.varint(id));
+        switch (one) {
+            case Constraint.ForeignKey key -> {
+                out.bool(true)
+                        .varint(key.tableId())
+                        .list(key.referencedIds(), id -> out.varint(id));
+                out.bool(key.isMatchFull()).constant(key.onDelete()).constant(key.onUpdate());
+            }
+            case Constraint.Check check -> out.bool(false).text(check.sql());
+        }
     }
 
     /** Throws {@link io.biplane.base.codec.CorruptDataException}. */
@@ -118,32 +115,23 @@ public record Constraints(List<Constraint> all, boolean wasReferenced) {
         ByteReader in = new ByteReader(bytes);
         in.version(FORMAT);
         boolean wasReferenced = in.bool();
-        List<Constraint> all = new ArrayList<>();
-        for (long left = in.varint(); left > 0; left--) {
-            String name = in.text();
-            boolean isValidated = in.bool();
-            List<Integer> columnIds = ids(in);
-            all.add(
-                    in.bool()
-                            ? new Constraint.ForeignKey(
-                                    name,
-                                    isValidated,
-                                    columnIds,
-                                    in.varint(),
-                                    ids(in),
-                                    in.bool(),
-                                    in.constant(Action.values()),
-                                    in.constant(Action.values()))
-                            : new Constraint.Check(name, isValidated, columnIds, in.text()));
-        }
-        return new Constraints(all, wasReferenced);
+        return new Constraints(in.list(() -> read(in)), wasReferenced);
     }
 
-    private static List<Integer> ids(ByteReader in) {
-        List<Integer> ids = new ArrayList<>();
-        for (long left = in.varint(); left > 0; left--) {
-            ids.add(in.varint32());
-        }
-        return List.copyOf(ids);
+    private static Constraint read(ByteReader in) {
+        String name = in.text();
+        boolean isValidated = in.bool();
+        List<Integer> columnIds = List.copyOf(in.list(in::varint32));
+        return in.bool()
+                ? new Constraint.ForeignKey(
+                        name,
+                        isValidated,
+                        columnIds,
+                        in.varint(),
+                        List.copyOf(in.list(in::varint32)),
+                        in.bool(),
+                        in.constant(Action.values()),
+                        in.constant(Action.values()))
+                : new Constraint.Check(name, isValidated, columnIds, in.text());
     }
 }

@@ -7,8 +7,6 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The schema change that a table is in the middle of. All of the table's columns and indexes that
@@ -79,18 +77,10 @@ public record PendingChange(
 
     byte[] encode() {
         ByteWriter out = new ByteWriter(64).u8(FORMAT).i64(jobId).constant(phase);
-        out.varint(notNull.size());
-        notNull.forEach(out::varint);
-        out.varBytes(new Constraints(added, false).encode()).varint(validated.size());
-        validated.forEach(out::text);
-        out.bool(otherKey.isPresent());
-        otherKey.ifPresent(key -> {
-            out.varint(key.indexId()).varint(key.secondaryIds().size());
-            key.secondaryIds().forEach(out::varint);
-        });
-        out.varint(deferred.size());
-        deferred.forEach(out::text);
-        return out.toBytes();
+        out.list(notNull, id -> out.varint(id)).varBytes(new Constraints(added, false).encode());
+        out.list(validated, out::text).bool(otherKey.isPresent());
+        otherKey.ifPresent(key -> out.varint(key.indexId()).list(key.secondaryIds(), out::varint));
+        return out.list(deferred, out::text).toBytes();
     }
 
     static PendingChange decode(ByteReader in) {
@@ -98,16 +88,12 @@ public record PendingChange(
         return new PendingChange(
                 in.i64(),
                 in.constant(Phase.values()),
-                list(in, in::varint32),
+                in.list(in::varint32),
                 Constraints.decode(in.varBytes()).all(),
-                list(in, in::text),
+                in.list(in::text),
                 in.bool()
-                        ? Optional.of(new OtherKey(in.varint(), list(in, in::varint)))
+                        ? Optional.of(new OtherKey(in.varint(), in.list(in::varint)))
                         : Optional.empty(),
-                list(in, in::text));
-    }
-
-    private static <T> List<T> list(ByteReader in, Supplier<T> item) {
-        return Stream.generate(item).limit(in.count(1)).toList();
+                in.list(in::text));
     }
 }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
 
 import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -66,13 +65,11 @@ public record ViewDefinition(String sql, List<Source> sources, TextSettings lite
                 .constant(literals.dateOrder())
                 .constant(literals.intervalForm())
                 .text(literals.zone().getId());
-        out.varint(sources.size());
-        for (Source source : sources) {
-            out.varint(source.written().size());
-            source.written().forEach(out::text);
+        out.list(sources, source -> {
+            out.list(source.written(), out::text);
             out.signedVarint(source.id()).varint(source.columns().size());
             source.columns().forEach((id, name) -> out.varint(id).text(name));
-        }
+        });
     }
 
     static ViewDefinition read(ByteReader in) {
@@ -85,19 +82,15 @@ public record ViewDefinition(String sql, List<Source> sources, TextSettings lite
                 zone(in.text()),
                 usual.extraFloatDigits(),
                 usual.isByteaEscaped());
-        List<Source> sources = new ArrayList<>();
-        for (int left = in.count(1); left > 0; left--) {
-            List<String> written = new ArrayList<>();
-            for (int parts = in.count(1); parts > 0; parts--) {
-                written.add(in.text());
-            }
+        List<Source> sources = in.list(() -> {
+            List<String> written = in.list(in::text);
             long id = in.signedVarint();
             TreeMap<Integer, String> columns = new TreeMap<>();
             for (int count = in.count(1); count > 0; count--) {
                 columns.put(in.varint32(), in.text());
             }
-            sources.add(new Source(written, id, columns));
-        }
+            return new Source(written, id, columns);
+        });
         return new ViewDefinition(sql, sources, literals);
     }
 

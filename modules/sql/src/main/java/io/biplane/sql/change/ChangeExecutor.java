@@ -1,7 +1,9 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
@@ -9,6 +11,7 @@ import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.operator.ExecContext;
+import io.biplane.sql.operator.Operator;
 import io.biplane.sql.operator.PlanExecutor;
 import io.biplane.sql.operator.PlanExecutor.Outcome;
 import io.biplane.sql.operator.RowBatch;
@@ -23,12 +26,16 @@ import java.util.List;
 public final class ChangeExecutor {
     private ChangeExecutor() {}
 
-    /** Runs a plan that writes; the transaction is left open, its writes buffered. */
+    /** Runs a plan; the transaction is left open, its writes buffered. */
     public static Promise<Outcome> execute(PhysicalPlan.Action action, ExecContext context) {
-        if (action instanceof PhysicalPlan.With with) {
-            return execute(with, context);
-        }
-        PhysicalPlan.Change change = (PhysicalPlan.Change) action;
+        return switch (action) {
+            case PhysicalPlan.Read read -> PlanExecutor.execute(read, context);
+            case PhysicalPlan.Change change -> execute(change, context);
+            case PhysicalPlan.With with -> execute(with, context);
+        };
+    }
+
+    private static Promise<Outcome> execute(PhysicalPlan.Change change, ExecContext context) {
         ChangeRun run = ChangeRun.of(change, context.transaction(), context);
         Promise<Unit> written = write(change, run);
         return (change.rules().foreignKeys().isEmpty()
@@ -38,14 +45,11 @@ public final class ChangeExecutor {
     }
 
     private static Promise<Unit> write(PhysicalPlan.Change change, ChangeRun run) {
-        Promise<Unit> rows;
-        if (change instanceof PhysicalPlan.Insert insert) {
-            rows = new InsertRun(insert, run).execute();
-        } else if (change instanceof PhysicalPlan.Update update) {
-            rows = UpdateRun.update(update, run);
-        } else {
-            rows = UpdateRun.delete((PhysicalPlan.Delete) change, run);
-        }
+        Promise<Unit> rows = switch (change) {
+            case PhysicalPlan.Insert insert -> new InsertRun(insert, run).execute();
+            case PhysicalPlan.Update update -> UpdateRun.update(update, run);
+            case PhysicalPlan.Delete delete -> UpdateRun.delete(delete, run);
+        };
         return rows.isComplete() && run.writer().isFlushed()
                 ? rows
                 : rows.flatMap(done -> run.writer().flush());
@@ -55,17 +59,11 @@ public final class ChangeExecutor {
     private static Promise<Outcome> execute(PhysicalPlan.With with, ExecContext outer) {
         DeferredWrites writes = new DeferredWrites(outer.transaction(), outer.heldRows());
         List<ForeignKeyRun> foreignKeys = new ArrayList<>();
-        Promise<ExecContext> defined = Promise.ready(outer);
-        for (PhysicalPlan.Step step : with.steps()) {
-            defined = defined.flatMap(context -> step.action() instanceof PhysicalPlan.Read read
-                    ? Promise.ready(PlanExecutor.define(
-                            step.id(), PlanExecutor.open(read.root(), context), context))
-                    : part(step.action(), writes, foreignKeys, context)
-                            .map(outcome -> PlanExecutor.define(
-                                    step.id(),
-                                    () -> Promise.ready(new RowBatch(outcome.rows(), true)),
-                                    context)));
-        }
+        Promise<ExecContext> defined = Async.fold(
+                with.steps(),
+                outer,
+                (context, step) -> rows(step.action(), writes, foreignKeys, context)
+                        .map(rows -> PlanExecutor.define(step.id(), rows, context)));
         return defined.flatMap(context -> part(with.body(), writes, foreignKeys, context))
                 .flatMap(outcome -> {
                     writes.flush();
@@ -73,20 +71,34 @@ public final class ChangeExecutor {
                 });
     }
 
+    private static Promise<Operator> rows(
+            PhysicalPlan.Action action,
+            DeferredWrites writes,
+            List<ForeignKeyRun> foreignKeys,
+            ExecContext context) {
+        return action instanceof PhysicalPlan.Read read
+                ? Promise.ready(PlanExecutor.open(read.root(), context))
+                : part(action, writes, foreignKeys, context)
+                        .map(outcome -> () -> Promise.ready(new RowBatch(outcome.rows(), true)));
+    }
+
     private static Promise<Outcome> part(
             PhysicalPlan.Action action,
             DeferredWrites writes,
             List<ForeignKeyRun> foreignKeys,
             ExecContext context) {
-        if (action instanceof PhysicalPlan.Read read) {
-            return PlanExecutor.open(read.root(), context)
-                    .drain(context.heldRows())
-                    .map(rows -> new Outcome(rows, rows.size()));
-        }
-        PhysicalPlan.Change change = (PhysicalPlan.Change) action;
-        ChangeRun run = ChangeRun.of(change, writes, context);
-        foreignKeys.add(run.foreignKeys());
-        return write(change, run).map(done -> run.changed().outcome());
+        return switch (action) {
+            case PhysicalPlan.Read read ->
+                PlanExecutor.open(read.root(), context)
+                        .drain(context.heldRows())
+                        .map(rows -> new Outcome(rows, rows.size()));
+            case PhysicalPlan.Change change -> {
+                ChangeRun run = ChangeRun.of(change, writes, context);
+                foreignKeys.add(run.foreignKeys());
+                yield write(change, run).map(done -> run.changed().outcome());
+            }
+            case PhysicalPlan.With _ -> throw new InvariantViolation("changes in WITH do not nest");
+        };
     }
 
     /** 23505 for a key whose row is known. */

@@ -43,10 +43,11 @@ public final class ConstraintValidator {
      * @param rows a page of whole rows that {@code transaction} has read
      */
     public Promise<Unit> check(List<Object[]> rows, KvTransaction transaction, EvalContext eval) {
-        return Promise.ready(constraint)
-                .flatMap(one -> one instanceof Constraint.ForeignKey key
-                        ? check(Reference.of(catalog, table, key), rows, transaction)
-                        : check((Constraint.Check) one, rows, eval));
+        return Promise.ready(constraint).flatMap(one -> switch (one) {
+            case Constraint.ForeignKey key ->
+                check(Reference.of(catalog, table, key), rows, transaction);
+            case Constraint.Check check -> check(check, rows, eval);
+        });
     }
 
     private Promise<Unit> check(Constraint.Check check, List<Object[]> rows, EvalContext eval) {

@@ -1,5 +1,6 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -60,15 +61,9 @@ final class ForeignKeyRun {
 
     /** Ends a statement, which has one run for each of its changes. */
     static Promise<Unit> finish(List<ForeignKeyRun> runs) {
-        Promise<Unit> done = Promise.done();
-        for (ForeignKeyRun run : runs) {
-            done = done.flatMap(before -> run.cascade(new ArrayDeque<>()));
-        }
-        for (ForeignKeyRun run : runs) {
-            done = done.flatMap(
-                    before -> run.check(runs.stream().anyMatch(any -> any.hasCascaded)));
-        }
-        return done;
+        return Async.each(runs, run -> run.cascade(new ArrayDeque<>()))
+                .andThen(() -> Async.each(
+                        runs, run -> run.check(runs.stream().anyMatch(any -> any.hasCascaded))));
     }
 
     /** Cascades run in the order of the writes that caused them, since a key may change twice. */
@@ -102,22 +97,22 @@ final class ForeignKeyRun {
     }
 
     private Promise<Unit> check(boolean hasAnyCascaded) {
-        Promise<Unit> done = Promise.done();
-        for (ForeignKeyLink link : links) {
-            done = done.flatMap(
-                    before -> shownFor(link.reference().parent().id(), link.checkRemoved()));
-        }
-        for (ForeignKeyLink link : links) {
-            done = done.flatMap(before ->
-                    shownFor(link.reference().child().id(), link.checkRequired(hasAnyCascaded)));
-        }
-        return done.flatMap(checked -> {
-            List<Span> searched = links.stream()
-                    .flatMap(link -> link.searched().stream())
-                    .distinct()
-                    .toList();
-            return searched.isEmpty() ? Promise.done() : context.transaction().holdReads(searched);
-        });
+        return Async.each(
+                        links,
+                        link -> shownFor(link.reference().parent().id(), link.checkRemoved()))
+                .andThen(() -> Async.each(
+                        links,
+                        link -> shownFor(
+                                link.reference().child().id(), link.checkRequired(hasAnyCascaded))))
+                .andThen(this::holdSearched);
+    }
+
+    private Promise<Unit> holdSearched() {
+        List<Span> searched = links.stream()
+                .flatMap(link -> link.searched().stream())
+                .distinct()
+                .toList();
+        return searched.isEmpty() ? Promise.done() : context.transaction().holdReads(searched);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 
 /** Reads and locks whole rows by the keys of a unique index, in batches. */
 @NullMarked
@@ -35,12 +37,10 @@ final class LockedRows {
     /** The rows that exist, by the key of their entry. The lock is always on the row itself. */
     Promise<TreeMap<Key, Object[]>> get(List<Key> keys) {
         TreeMap<Key, Object[]> found = new TreeMap<>();
-        Promise<?> done = Promise.done();
-        for (int from = 0; from < keys.size(); from += KEYS_MAX) {
-            List<Key> batch = keys.subList(from, Math.min(keys.size(), from + KEYS_MAX));
-            done = done.flatMap(before -> primaryKeys(batch)).flatMap(rows -> lock(rows, found));
-        }
-        return done.map(all -> found);
+        return Async.each(
+                        keys.stream().gather(Gatherers.windowFixed(KEYS_MAX)).toList(),
+                        batch -> primaryKeys(batch).flatMap(rows -> lock(rows, found)))
+                .map(all -> found);
     }
 
     private Promise<List<Key>> primaryKeys(List<Key> keys) {

@@ -1,5 +1,6 @@
 package io.biplane.sql.change;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -87,24 +88,21 @@ final class ReferencingRows {
      * the primary key. The caller filters them.
      */
     Promise<Unit> scan(List<Span> spans, KvTransaction transaction, Consumer<Object[]> action) {
-        return scan(new ArrayDeque<>(spans), transaction, action);
+        ArrayDeque<Span> left = new ArrayDeque<>(spans);
+        return Async.during(() -> !left.isEmpty(), () -> scanSome(left, transaction, action));
     }
 
-    private Promise<Unit> scan(
+    private Promise<?> scanSome(
             ArrayDeque<Span> left, KvTransaction transaction, Consumer<Object[]> action) {
-        if (left.isEmpty()) {
-            return Promise.done();
-        }
         List<Span> batch = new ArrayList<>();
         while (!left.isEmpty() && batch.size() < SPANS_MAX) {
             batch.add(left.remove());
         }
-        return transaction.scan(batch, ROWS_MAX / batch.size()).flatMap(pages -> {
+        return transaction.scan(batch, ROWS_MAX / batch.size()).then(pages -> {
             for (ScanPage page : pages) {
                 page.rows().forEach(pair -> action.accept(index.row(pair.key(), pair.value())));
                 page.resume().ifPresent(left::add);
             }
-            return scan(left, transaction, action);
         });
     }
 }

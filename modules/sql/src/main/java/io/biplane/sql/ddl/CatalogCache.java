@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.error.SqlError;
@@ -59,7 +60,7 @@ public final class CatalogCache {
 
     /** The catalog, from the copy or over {@code connection}; a load is counted in {@code work}. */
     public Promise<CatalogSnapshot> current(KvConnection connection, WorkCounters work) {
-        return leased().map(Promise::ready).orElseGet(() -> load(connection, work, 0));
+        return leased().map(Promise::ready).orElseGet(() -> load(connection, work));
     }
 
     /**
@@ -68,10 +69,18 @@ public final class CatalogCache {
      * from it stay.
      */
     public Promise<CatalogSnapshot> newest(KvConnection connection, WorkCounters work) {
-        return load(connection, work, 0);
+        return load(connection, work);
     }
 
     /** Reads may be in doubt like any statement's; then the load starts again. */
+    private Promise<CatalogSnapshot> load(KvConnection connection, WorkCounters work) {
+        return Async.retry(
+                1 + RETRIES_MAX,
+                SqlError.class,
+                SqlError::isRetryable,
+                number -> load(connection, work, number - 1));
+    }
+
     private Promise<CatalogSnapshot> load(KvConnection connection, WorkCounters work, int attempt) {
         work.addCatalogLoad();
         long startedAt = invalidationCount;
@@ -85,10 +94,6 @@ public final class CatalogCache {
                 snapshot = Optional.of(success.value());
             }
         });
-        return load.recover(
-                SqlError.class,
-                error -> error.isRetryable() && attempt < RETRIES_MAX
-                        ? load(connection, work, attempt + 1)
-                        : Promise.failed(error));
+        return load;
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -12,7 +13,6 @@ import io.biplane.sql.privilege.DatabaseAccess;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -54,14 +54,10 @@ public final class CatalogImport {
             List<String> names,
             Function<String, DatabaseAccess> access,
             Function<String, Comments> comments) {
-        Promise<List<DatabaseDescriptor>> created = Promise.ready(new ArrayList<>());
-        for (String name : names) {
-            created = created.flatMap(all -> store.createDatabase(
-                            transaction, name, access.apply(name), comments.apply(name))
-                    .then(all::add)
-                    .map(one -> all));
-        }
-        return created;
+        return Async.collect(
+                names,
+                name -> store.createDatabase(
+                        transaction, name, access.apply(name), comments.apply(name)));
     }
 
     /** Replaces the privileges and comments of a database that exists. */

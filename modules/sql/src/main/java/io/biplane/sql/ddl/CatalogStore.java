@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -15,7 +16,6 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.DatabaseAccess;
 import io.biplane.sql.types.KeyEncoding;
@@ -63,19 +63,14 @@ public final class CatalogStore {
 
     /** All databases and tables as {@code transaction} sees them. */
     public Promise<CatalogSnapshot> load(KvTransaction transaction) {
-        return loadFrom(transaction, CatalogKeys.descriptors(tenantPrefix), new ArrayList<>());
-    }
-
-    private Promise<CatalogSnapshot> loadFrom(
-            KvTransaction transaction, Span span, List<byte[]> values) {
-        return transaction.scan(span, PAGE_ROWS, false).flatMap(page -> {
-            for (ScanPage.Pair row : page.rows()) {
-                values.add(row.value());
-            }
-            return page.resume().isPresent()
-                    ? loadFrom(transaction, page.resume().get(), values)
-                    : Promise.ready(DescriptorCodec.catalog(values));
-        });
+        List<byte[]> values = new ArrayList<>();
+        return Async.pages(
+                        CatalogKeys.descriptors(tenantPrefix),
+                        span -> transaction.scan(span, PAGE_ROWS, false).map(page -> {
+                            page.rows().forEach(row -> values.add(row.value()));
+                            return page.resume();
+                        }))
+                .map(_ -> DescriptorCodec.catalog(values));
     }
 
     /** Demands at commit that the descriptor of {@code table} is unchanged. */

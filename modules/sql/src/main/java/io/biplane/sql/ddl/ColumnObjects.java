@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.ObjectType;
@@ -106,13 +107,11 @@ final class ColumnObjects {
         if (edit.isEmpty()) {
             return Promise.ready(table);
         }
-        Promise<TableDescriptor> linked = Promise.ready(resolved(table));
-        for (Statement.ColumnDefinition column : columns) {
-            if (hasSequence(column)) {
-                linked = linked.flatMap(last -> withSequence(last, column));
-            }
-        }
-        return linked;
+        return Async.fold(
+                columns,
+                resolved(table),
+                (last, column) ->
+                        hasSequence(column) ? withSequence(last, column) : Promise.ready(last));
     }
 
     /** {@code table} with the full names of the sequences in its defaults. */

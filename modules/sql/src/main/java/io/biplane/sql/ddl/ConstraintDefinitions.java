@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
@@ -47,12 +48,17 @@ public final class ConstraintDefinitions {
             boolean isValidated,
             CatalogSnapshot catalog,
             SchemaSession session) {
-        if (definition instanceof ConstraintDefinition.Check check) {
-            return check(table, check, isValidated, session.settings());
-        }
-        ConstraintDefinition.ForeignKey key = (ConstraintDefinition.ForeignKey) definition;
-        TableDescriptor parent = TableNames.resolve(catalog, session.path(), key.table());
-        return foreignKey(table, key, isValidated, parent.id() == table.id() ? table : parent);
+        return switch (definition) {
+            case ConstraintDefinition.Check check ->
+                check(table, check, isValidated, session.settings());
+            case ConstraintDefinition.ForeignKey key -> {
+                TableDescriptor parent = TableNames.resolve(catalog, session.path(), key.table());
+                yield foreignKey(
+                        table, key, isValidated, parent.id() == table.id() ? table : parent);
+            }
+            case ConstraintDefinition.Unique _, ConstraintDefinition.PrimaryKey _ ->
+                throw new InvariantViolation("an index enforces " + definition);
+        };
     }
 
     static Added check(

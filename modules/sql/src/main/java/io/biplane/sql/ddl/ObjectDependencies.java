@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectStatement;
@@ -64,7 +65,7 @@ final class ObjectDependencies {
     }
 
     /** DROP TABLE, VIEW, SEQUENCE, TYPE or SCHEMA. */
-    Promise<?> drop(ObjectStatement.Drop drop) {
+    Promise<Unit> drop(ObjectStatement.Drop drop) {
         List<TableDescriptor> named = drop.names().stream()
                 .flatMap(name -> edit.find(drop.type(), name, drop.isIfExists()).stream())
                 .toList();
@@ -78,11 +79,7 @@ final class ObjectDependencies {
         detach(doomed, other -> true, drop.isCascade(), changed);
         changed.keySet().removeAll(doomed.keySet());
         changed.values().forEach(edit::change);
-        Promise<?> all = Promise.done();
-        for (TableDescriptor object : doomed.values()) {
-            all = all.flatMap(done -> remove(object).unit());
-        }
-        return all;
+        return Async.each(doomed.values(), this::remove);
     }
 
     /**
@@ -194,7 +191,7 @@ final class ObjectDependencies {
      * that is still called stays, without an owner.
      */
     Promise<Unit> dropOrphans(TableDescriptor table) {
-        Promise<Unit> all = Promise.done();
+        List<TableDescriptor> unused = new ArrayList<>();
         for (TableDescriptor sequence : owned.getOrDefault(table.id(), List.of())) {
             SequenceDefinition definition = sequence.info().sequence().orElseThrow();
             if (table.ordinalOfId(definition.owner().orElseThrow().column()).isPresent()) {
@@ -207,10 +204,10 @@ final class ObjectDependencies {
                         .info(sequence.info().with(definition.ownedBy(Optional.empty())))
                         .build());
             } else {
-                all = all.flatMap(done -> remove(sequence).unit());
+                unused.add(sequence);
             }
         }
-        return all;
+        return Async.each(unused, this::remove);
     }
 
     /**

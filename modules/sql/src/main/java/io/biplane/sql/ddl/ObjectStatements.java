@@ -1,7 +1,6 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
@@ -31,41 +30,30 @@ final class ObjectStatements {
     }
 
     Promise<?> run(ObjectStatement.Change statement) {
-        if (statement instanceof ObjectStatement.CreateSequence create) {
-            return new SequenceStatements(edit).create(create);
-        }
-        if (statement instanceof ObjectStatement.AlterSequence alter) {
-            return new SequenceStatements(edit).alter(alter);
-        }
-        if (statement instanceof ObjectStatement.CreateView create) {
-            return new ViewStatements(edit).create(create);
-        }
-        if (statement instanceof ObjectStatement.CreateTableAs create) {
-            return edit.session().copied().orElseThrow().create(create, edit);
-        }
-        if (statement instanceof ObjectStatement.CreateEnum create) {
-            return new EnumStatements(edit).create(create);
-        }
-        if (statement instanceof ObjectStatement.CreateSchema create) {
-            return createSchema(create);
-        }
-        if (statement instanceof ObjectStatement.Rename rename) {
-            return edit.find(rename.type(), rename.name(), rename.isIfExists())
-                    .<Promise<?>>map(object -> rename(object, rename.newName()))
-                    .orElseGet(() -> Promise.done());
-        }
-        if (statement instanceof ObjectStatement.Drop drop) {
-            return new ObjectDependencies(edit).drop(drop);
-        }
-        if (statement instanceof ObjectStatement.AddValue add) {
-            new EnumStatements(edit).addValue(add);
-        } else if (statement instanceof ObjectStatement.Comment comment) {
-            CommentTarget.of(comment, edit.catalog(), edit.session().path())
-                    .set(comment.text(), edit);
-        } else {
-            throw InvariantViolation.noCase(statement);
-        }
-        return Promise.done();
+        return switch (statement) {
+            case ObjectStatement.CreateSequence create ->
+                new SequenceStatements(edit).create(create);
+            case ObjectStatement.AlterSequence alter -> new SequenceStatements(edit).alter(alter);
+            case ObjectStatement.CreateView create -> new ViewStatements(edit).create(create);
+            case ObjectStatement.CreateTableAs create ->
+                edit.session().copied().orElseThrow().create(create, edit);
+            case ObjectStatement.CreateEnum create -> new EnumStatements(edit).create(create);
+            case ObjectStatement.CreateSchema create -> createSchema(create);
+            case ObjectStatement.Rename rename ->
+                edit.find(rename.type(), rename.name(), rename.isIfExists())
+                        .<Promise<?>>map(object -> rename(object, rename.newName()))
+                        .orElseGet(Promise::done);
+            case ObjectStatement.Drop drop -> new ObjectDependencies(edit).drop(drop);
+            case ObjectStatement.AddValue add -> {
+                new EnumStatements(edit).addValue(add);
+                yield Promise.done();
+            }
+            case ObjectStatement.Comment comment -> {
+                CommentTarget.of(comment, edit.catalog(), edit.session().path())
+                        .set(comment.text(), edit);
+                yield Promise.done();
+            }
+        };
     }
 
     private Promise<?> createSchema(ObjectStatement.CreateSchema create) {

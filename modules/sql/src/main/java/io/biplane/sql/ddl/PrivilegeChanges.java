@@ -1,6 +1,5 @@
 package io.biplane.sql.ddl;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.Securable;
@@ -48,17 +47,15 @@ public final class PrivilegeChanges {
     }
 
     private void apply(PrivilegeStatement.Change statement) {
-        if (statement instanceof PrivilegeStatement.Grant grant) {
-            grant(grant.change(), grant.target());
-        } else if (statement instanceof PrivilegeStatement.AlterDefaults alter) {
-            alterDefaults(alter.defaults(), alter.change());
-        } else if (statement instanceof PrivilegeStatement.SetOwner set) {
-            requireMember(targets.user(set.owner()).name());
-            targets.objects(set.target()).forEach(object -> setOwner(object, set.owner()));
-        } else if (statement instanceof PrivilegeStatement.Reassign reassign) {
-            reassign(reassign.from(), reassign.to());
-        } else {
-            throw InvariantViolation.noCase(statement);
+        switch (statement) {
+            case PrivilegeStatement.Grant grant -> grant(grant.change(), grant.target());
+            case PrivilegeStatement.AlterDefaults alter ->
+                alterDefaults(alter.defaults(), alter.change());
+            case PrivilegeStatement.SetOwner(PrivilegeStatement.Target target, String owner) -> {
+                requireMember(targets.user(owner).name());
+                targets.objects(target).forEach(object -> setOwner(object, owner));
+            }
+            case PrivilegeStatement.Reassign(List<String> from, String to) -> reassign(from, to);
         }
     }
 

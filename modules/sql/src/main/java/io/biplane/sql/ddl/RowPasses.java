@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
@@ -103,35 +104,26 @@ final class RowPasses {
     }
 
     private static Promise<Optional<Key>> lastKey(KvTransaction transaction, Span span) {
-        return transaction
-                .scan(span, 1, true)
-                .flatMap(page -> page.rows().isEmpty() && page.resume().isPresent()
-                        ? lastKey(transaction, page.resume().get())
-                        : Promise.ready(page.rows().stream().findFirst().map(ScanPage.Pair::key)));
+        return Async.loop(
+                span,
+                rest -> transaction
+                        .scan(rest, 1, true)
+                        .map(page -> page.rows().isEmpty() && page.resume().isPresent()
+                                ? Async.again(page.resume().get())
+                                : Async.end(
+                                        page.rows().stream().findFirst().map(ScanPage.Pair::key))));
     }
 
     private Promise<Unit> chunks(Span all) {
-        Promise<Unit> done = Promise.pending();
-        nextChunk(all, done);
-        return done;
+        return Async.pages(all, this::writeChunk);
     }
 
-    private void nextChunk(Span rest, Promise<Unit> done) {
-        host.write(
+    private Promise<Optional<Span>> writeChunk(Span rest) {
+        return host.write(
                         chunkRows == 1 ? TxnPriority.NORMAL : TxnPriority.LOW,
                         transaction -> chunk(transaction, rest))
                 .flatMap(this::onWritten)
-                .recover(SqlError.class, error -> onFailed(error, rest))
-                .onComplete(outcome -> {
-                    if (outcome instanceof Promise.Success<Optional<Span>> next) {
-                        next.value()
-                                .ifPresentOrElse(
-                                        span -> nextChunk(span, done),
-                                        () -> done.complete(Unit.UNIT));
-                    } else {
-                        done.fail(((Promise.Failure<Optional<Span>>) outcome).error());
-                    }
-                });
+                .recover(SqlError.class, error -> onFailed(error, rest));
     }
 
     /**
@@ -201,35 +193,32 @@ final class RowPasses {
         }
         return all((rows, transaction) -> {
                     rows.forEach(row -> Backfill.checkNotNull(table, row));
-                    Promise<Unit> checked = Promise.done();
-                    for (ConstraintValidator validator : validators) {
-                        checked = checked.flatMap(
-                                before -> validator.check(rows, transaction, host.eval()));
-                    }
-                    return checked.map(_ -> true);
+                    return Async.each(validators, one -> one.check(rows, transaction, host.eval()))
+                            .map(_ -> true);
                 })
                 .unit();
     }
 
     /** Whether all pages pass. They are of one snapshot, so that no row can move past the scan. */
     private Promise<Boolean> all(BiFunction<List<Object[]>, KvTransaction, Promise<Boolean>> test) {
-        return host.read(transaction -> all(test, transaction, stored.primary().span()));
+        return host.read(transaction ->
+                Async.loop(stored.primary().span(), rest -> testPage(test, transaction, rest)));
     }
 
-    private Promise<Boolean> all(
+    private Promise<Async.Turn<Span, Boolean>> testPage(
             BiFunction<List<Object[]>, KvTransaction, Promise<Boolean>> test,
             KvTransaction transaction,
             Span rest) {
         return transaction
                 .scan(rest, CHUNK_ROWS, false)
                 .flatMap(page -> host.work(page.rows().size())
-                        .flatMap(worked -> test.apply(
+                        .andThen(() -> test.apply(
                                 page.rows().stream()
                                         .map(pair -> stored.row(pair.key(), pair.value()))
                                         .toList(),
                                 transaction))
-                        .flatMap(passes -> passes && page.resume().isPresent()
-                                ? all(test, transaction, page.resume().get())
-                                : Promise.ready(passes)));
+                        .map(passes -> passes && page.resume().isPresent()
+                                ? Async.again(page.resume().get())
+                                : Async.end(passes)));
     }
 }

@@ -60,18 +60,18 @@ public final class SchemaChanger {
         return host.read(store::load)
                 .flatMap(catalog -> own(catalog)
                         .filter(table -> change(table).isAdding())
-                        .map(table -> host.step(
-                                progress(Phase.CLEARING),
-                                transaction -> current(transaction, change(table))
-                                        .map(now -> {
-                                            store.change(
-                                                    transaction,
-                                                    ChangePhases.rolledBack(
-                                                            own(now).orElseThrow()));
-                                            return Unit.UNIT;
-                                        })))
-                        .orElseGet(() -> Promise.done()))
-                .flatMap(stored -> advance());
+                        .map(this::rollBack)
+                        .orElseGet(Promise::done))
+                .andThen(this::advance);
+    }
+
+    private Promise<Unit> rollBack(TableDescriptor table) {
+        return host.step(
+                progress(Phase.CLEARING),
+                transaction -> current(transaction, change(table))
+                        .then(now -> store.change(
+                                transaction, ChangePhases.rolledBack(own(now).orElseThrow())))
+                        .unit());
     }
 
     /** Hands a pending change to another job, in the transaction that creates that job. */
@@ -89,7 +89,7 @@ public final class SchemaChanger {
                                 .map(table -> work(catalog, table)
                                         .flatMap(done -> leave(table))
                                         .flatMap(left -> advance()))
-                                .orElseGet(() -> Promise.done())));
+                                .orElseGet(Promise::done)));
     }
 
     private Optional<TableDescriptor> own(CatalogSnapshot catalog) {

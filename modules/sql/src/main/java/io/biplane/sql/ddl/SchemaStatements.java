@@ -1,6 +1,7 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
@@ -44,49 +45,75 @@ public final class SchemaStatements {
 
     /** Whether {@code statement} changes the catalog. */
     public static boolean isChange(Statement.Schema statement) {
-        return statement instanceof Statement.DatabaseChange
-                || statement instanceof PrivilegeStatement.Change
-                || statement instanceof ObjectStatement.Change
-                || statement instanceof Statement.CreateTable
-                || statement instanceof Statement.DropTable
-                || statement instanceof TableChange;
+        return switch (statement) {
+            case Statement.DatabaseChange _,
+                    PrivilegeStatement.Change _,
+                    ObjectStatement.Change _,
+                    Statement.CreateTable _,
+                    Statement.DropTable _,
+                    TableChange _ -> true;
+            case Statement.ShowTables _,
+                    Statement.ShowDatabases _,
+                    Statement.ShowCreateTable _,
+                    Statement.ShowColumns _,
+                    Statement.ShowConstraints _,
+                    ObjectStatement.Show _,
+                    PrivilegeStatement.ShowGrants _,
+                    PrivilegeStatement.ShowDefaults _ -> false;
+        };
     }
 
     /** Whether a change replaces or drops a descriptor that servers may have leased. */
     public static boolean isReplacing(Statement.Schema change) {
-        if (change instanceof ObjectStatement.Create) {
-            return change instanceof ObjectStatement.CreateView view && view.isOrReplace();
-        }
-        return change instanceof Statement.CreateTable create
-                ? !ConstraintStatements.foreignKeys(create).isEmpty()
-                : !(change instanceof Statement.CreateDatabase);
+        return switch (change) {
+            case Statement.CreateTable create ->
+                !ConstraintStatements.foreignKeys(create).isEmpty();
+            case ObjectStatement.CreateView view -> view.isOrReplace();
+            case ObjectStatement.Create _, Statement.CreateDatabase _ -> false;
+            case TableChange _,
+                    ObjectStatement _,
+                    PrivilegeStatement _,
+                    Statement.DropTable _,
+                    Statement.DropDatabase _,
+                    Statement.ShowTables _,
+                    Statement.ShowDatabases _,
+                    Statement.ShowCreateTable _,
+                    Statement.ShowColumns _,
+                    Statement.ShowConstraints _ -> isChange(change);
+        };
     }
 
     /** Buffers a change within {@code transaction}; the command tag. */
     public Promise<String> change(
             Statement.Schema statement, KvTransaction transaction, SchemaSession session) {
-        if (statement instanceof Statement.CreateTable create) {
-            return create(create, transaction, session);
-        }
-        if (statement instanceof Statement.DropTable drop) {
-            return change(
-                    new ObjectStatement.Drop(
-                            ObjectType.TABLE, drop.isIfExists(), drop.names(), drop.isCascade()),
-                    transaction,
-                    session);
-        }
-        if (statement instanceof ObjectStatement.Change change) {
-            return CatalogEdit.begin(store, transaction, session, made)
-                    .flatMap(edit ->
-                            new ObjectStatements(edit).run(change).map(done -> change.tag()));
-        }
-        if (statement instanceof Statement.CreateDatabase create) {
-            return new DatabaseStatements(store).create(create, transaction, session.user());
-        }
-        if (statement instanceof Statement.DropDatabase drop) {
-            return new DatabaseStatements(store).drop(drop, transaction, session);
-        }
-        throw new InvariantViolation("no change: " + statement);
+        return switch (statement) {
+            case Statement.CreateTable create -> create(create, transaction, session);
+            case Statement.DropTable drop ->
+                change(
+                        new ObjectStatement.Drop(
+                                ObjectType.TABLE,
+                                drop.isIfExists(),
+                                drop.names(),
+                                drop.isCascade()),
+                        transaction,
+                        session);
+            case ObjectStatement.Change change ->
+                CatalogEdit.begin(store, transaction, session, made)
+                        .flatMap(edit ->
+                                new ObjectStatements(edit).run(change).map(done -> change.tag()));
+            case Statement.CreateDatabase create ->
+                new DatabaseStatements(store).create(create, transaction, session.user());
+            case Statement.DropDatabase drop ->
+                new DatabaseStatements(store).drop(drop, transaction, session);
+            case TableChange _,
+                    Statement.ShowTables _,
+                    Statement.ShowDatabases _,
+                    Statement.ShowCreateTable _,
+                    Statement.ShowColumns _,
+                    ObjectStatement.Show _,
+                    Statement.ShowConstraints _,
+                    PrivilegeStatement _ -> throw new InvariantViolation("no change: " + statement);
+        };
     }
 
     /** The catalog as {@code transaction} sees it, its own changes included. */
@@ -99,65 +126,71 @@ public final class SchemaStatements {
         Promise<ColumnObjects> needed = ColumnObjects.areNeeded(create.columns())
                 ? CatalogEdit.begin(store, transaction, session, made).map(ColumnObjects::of)
                 : Promise.ready(ColumnObjects.NONE);
-        return needed.flatMap(objects -> {
-                    TableDescriptor model =
-                            TableDefinitions.describe(create, objects, session.settings());
-                    return NewObject.place(
-                                    store,
-                                    transaction,
-                                    session,
-                                    ObjectType.TABLE,
-                                    create.name(),
-                                    create.isIfNotExists())
-                            .flatMap(place -> place.isEmpty()
-                                    ? Promise.done()
-                                    : objects.link(place.get().holding(model), create.columns())
-                                            .flatMap(table -> {
-                                                store.create(
-                                                        transaction, place.get().name(), table);
-                                                made.add(table.id());
-                                                return new ConstraintStatements(
-                                                                store, transaction, session)
-                                                        .addForeignKeys(create, table.id(), made)
-                                                        .unit();
-                                            }));
-                })
-                .map(done -> "CREATE TABLE");
+        return needed.flatMap(objects -> create(create, objects, transaction, session))
+                .map(_ -> "CREATE TABLE");
+    }
+
+    private Promise<Unit> create(
+            Statement.CreateTable create,
+            ColumnObjects objects,
+            KvTransaction transaction,
+            SchemaSession session) {
+        TableDescriptor model = TableDefinitions.describe(create, objects, session.settings());
+        return NewObject.place(
+                        store,
+                        transaction,
+                        session,
+                        ObjectType.TABLE,
+                        create.name(),
+                        create.isIfNotExists())
+                .flatMap(place -> {
+                    if (place.isEmpty()) {
+                        return Promise.done();
+                    }
+                    return objects.link(place.get().holding(model), create.columns())
+                            .flatMap(table -> {
+                                store.create(transaction, place.get().name(), table);
+                                made.add(table.id());
+                                return new ConstraintStatements(store, transaction, session)
+                                        .addForeignKeys(create, table.id(), made)
+                                        .unit();
+                            });
+                });
     }
 
     /** Answers a SHOW from {@code catalog}. */
     public static Table show(Statement.Schema statement, CatalogSnapshot catalog, SearchPath path) {
-        if (statement instanceof ObjectStatement.Show show) {
-            return ObjectListing.show(show, catalog, path.database());
-        }
-        if (statement instanceof Statement.ShowDatabases) {
-            return DatabaseStatements.show(catalog);
-        }
-        if (statement instanceof Statement.ShowTables show) {
-            return tables(
-                    TableNames.schema(catalog, path.database(), show.from()),
-                    show.from()
-                            .map(from -> TableNames.isDatabaseAlone(
-                                    catalog, path.database(), from.parts()))
-                            .orElse(true),
-                    catalog);
-        }
-        if (statement instanceof Statement.ShowCreateTable show) {
-            TableDescriptor table = TableNames.resolve(catalog, path, show.name());
-            String text = ObjectListing.createStatement(
-                    table, catalog, () -> TableDefinitions.createStatement(catalog, table));
-            return new Table(
-                    strings("table_name", "create_statement"),
-                    List.<Object[]>of(new Object[] {table.name(), text}));
-        }
-        if (statement instanceof Statement.ShowConstraints show) {
-            return ConstraintStatements.show(
-                    catalog, TableNames.resolve(catalog, path, show.name()));
-        }
-        if (statement instanceof Statement.ShowColumns show) {
-            return columns(TableNames.resolve(catalog, path, show.name()));
-        }
-        throw new InvariantViolation("nothing to show: " + statement);
+        return switch (statement) {
+            case ObjectStatement.Show show -> ObjectListing.show(show, catalog, path.database());
+            case Statement.ShowDatabases _ -> DatabaseStatements.show(catalog);
+            case Statement.ShowTables show ->
+                tables(
+                        TableNames.schema(catalog, path.database(), show.from()),
+                        show.from()
+                                .map(from -> TableNames.isDatabaseAlone(
+                                        catalog, path.database(), from.parts()))
+                                .orElse(true),
+                        catalog);
+            case Statement.ShowCreateTable show -> {
+                TableDescriptor table = TableNames.resolve(catalog, path, show.name());
+                String text = ObjectListing.createStatement(
+                        table, catalog, () -> TableDefinitions.createStatement(catalog, table));
+                yield new Table(
+                        strings("table_name", "create_statement"),
+                        List.<Object[]>of(new Object[] {table.name(), text}));
+            }
+            case Statement.ShowConstraints show ->
+                ConstraintStatements.show(catalog, TableNames.resolve(catalog, path, show.name()));
+            case Statement.ShowColumns show ->
+                columns(TableNames.resolve(catalog, path, show.name()));
+            case Statement.CreateTable _,
+                    TableChange _,
+                    Statement.DropTable _,
+                    Statement.DatabaseChange _,
+                    ObjectStatement.Change _,
+                    PrivilegeStatement _ ->
+                throw new InvariantViolation("nothing to show: " + statement);
+        };
     }
 
     /** @param isWhole whether all schemas of the database are meant */

@@ -28,14 +28,17 @@ final class SequenceOptions {
     SequenceOptions(List<ObjectStatement.SequenceOption> written) {
         for (ObjectStatement.SequenceOption option : written) {
             boolean isRepeated;
-            if (option instanceof ObjectStatement.Numeric numeric) {
-                isRepeated = numbers.put(numeric.word(), numeric) != null;
-            } else if (option instanceof ObjectStatement.OfType of) {
-                isRepeated = type.isPresent();
-                type = Optional.of(of);
-            } else {
-                isRepeated = owner.isPresent();
-                owner = Optional.of((ObjectStatement.OwnedBy) option);
+            switch (option) {
+                case ObjectStatement.Numeric numeric ->
+                    isRepeated = numbers.put(numeric.word(), numeric) != null;
+                case ObjectStatement.OfType of -> {
+                    isRepeated = type.isPresent();
+                    type = Optional.of(of);
+                }
+                case ObjectStatement.OwnedBy by -> {
+                    isRepeated = owner.isPresent();
+                    owner = Optional.of(by);
+                }
             }
             if (isRepeated) {
                 throw new SqlException(

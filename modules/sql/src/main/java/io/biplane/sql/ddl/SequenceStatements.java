@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectStatement;
@@ -63,7 +64,7 @@ final class SequenceStatements {
     Promise<?> alter(ObjectStatement.AlterSequence alter) {
         return edit.find(ObjectType.SEQUENCE, alter.name(), alter.isIfExists())
                 .<Promise<?>>map(sequence -> alter(sequence, new SequenceOptions(alter.options())))
-                .orElseGet(() -> Promise.done());
+                .orElseGet(Promise::done);
     }
 
     Promise<?> alter(TableDescriptor sequence, SequenceOptions options) {
@@ -86,13 +87,10 @@ final class SequenceStatements {
 
     /** TRUNCATE … RESTART IDENTITY. */
     Promise<Unit> restartOwnedBy(TableDescriptor table) {
-        Promise<Unit> all = Promise.done();
-        for (TableDescriptor sequence : ObjectLinks.ownedBy(edit.catalog(), table)) {
+        return Async.each(ObjectLinks.ownedBy(edit.catalog(), table), sequence -> {
             long start = sequence.info().sequence().orElseThrow().start();
-            all = all.flatMap(
-                    done -> change(sequence, state -> state.then(start, false)).unit());
-        }
-        return all;
+            return change(sequence, state -> state.then(start, false));
+        });
     }
 
     /**

@@ -73,16 +73,22 @@ final class TableAdditions {
             }
         }
         for (Action action : rest) {
-            if (action instanceof TableChange.AddConstraint add) {
-                addConstraint(add);
-            } else if (action instanceof TableChange.SetNotNull set) {
-                deferred.removeIf(earlier -> earlier instanceof TableChange.DropNotNull drop
-                        && drop.column().text().equals(set.column().text()));
-                setNotNull(TableEditor.column(draft, set.column()));
-            } else if (action instanceof TableChange.ValidateConstraint validate) {
-                validate(validate.constraint());
-            } else {
-                deferred.add(action);
+            switch (action) {
+                case TableChange.AddConstraint add -> addConstraint(add);
+                case TableChange.SetNotNull(Name column) -> {
+                    deferred.removeIf(earlier -> earlier instanceof TableChange.DropNotNull drop
+                            && drop.column().text().equals(column.text()));
+                    setNotNull(TableEditor.column(draft, column));
+                }
+                case TableChange.ValidateConstraint(Name constraint) -> validate(constraint);
+                case TableChange.AddColumn _,
+                        TableChange.DropColumn _,
+                        TableChange.RenameColumn _,
+                        TableChange.SetDefault _,
+                        TableChange.DropNotNull _,
+                        TableChange.SetType _,
+                        TableChange.DropConstraint _,
+                        TableChange.RenameConstraint _ -> deferred.add(action);
             }
         }
     }
@@ -169,20 +175,22 @@ final class TableAdditions {
                             definition.position())
                     .toException();
         }
-        if (definition instanceof ConstraintDefinition.Unique unique) {
-            addIndex(unique.index());
-            unique.name()
-                    .filter(name -> draft.constraints().has(name.text()))
-                    .ifPresent(name -> ConstraintDefinitions.checkNameFree(draft, name));
-        } else if (definition instanceof ConstraintDefinition.PrimaryKey key) {
-            addPrimaryKey(key);
-        } else {
-            ConstraintDefinitions.Added result =
-                    ConstraintDefinitions.add(draft, definition, false, catalog, session);
-            draft = result.table();
-            added.add(draft.constraints().named(result.name()).orElseThrow());
-            if (!add.isNotValid()) {
-                validated.add(result.name());
+        switch (definition) {
+            case ConstraintDefinition.Unique unique -> {
+                addIndex(unique.index());
+                unique.name()
+                        .filter(name -> draft.constraints().has(name.text()))
+                        .ifPresent(name -> ConstraintDefinitions.checkNameFree(draft, name));
+            }
+            case ConstraintDefinition.PrimaryKey key -> addPrimaryKey(key);
+            case ConstraintDefinition.Check _, ConstraintDefinition.ForeignKey _ -> {
+                ConstraintDefinitions.Added result =
+                        ConstraintDefinitions.add(draft, definition, false, catalog, session);
+                draft = result.table();
+                added.add(draft.constraints().named(result.name()).orElseThrow());
+                if (!add.isNotValid()) {
+                    validated.add(result.name());
+                }
             }
         }
     }
@@ -202,23 +210,29 @@ final class TableAdditions {
         Optional<Name> name =
                 Optional.of(new Name(taken.get().text() + " (new)", taken.get().position()));
         deferred.add(new TableChange.RenameConstraint(name.get(), taken.get()));
-        if (definition instanceof ConstraintDefinition.Check check) {
-            return new ConstraintDefinition.Check(name, check.condition(), check.position());
-        }
-        if (definition instanceof ConstraintDefinition.ForeignKey key) {
-            return new ConstraintDefinition.ForeignKey(
-                    name,
-                    key.columns(),
-                    key.table(),
-                    key.referenced(),
-                    key.isMatchFull(),
-                    key.onDelete(),
-                    key.onUpdate(),
-                    key.position());
-        }
-        Statement.IndexDefinition index = ((ConstraintDefinition.Unique) definition).index();
-        return new ConstraintDefinition.Unique(new Statement.IndexDefinition(
-                name, true, index.columns(), index.storing(), index.where(), index.position()));
+        return switch (definition) {
+            case ConstraintDefinition.Check check ->
+                new ConstraintDefinition.Check(name, check.condition(), check.position());
+            case ConstraintDefinition.ForeignKey key ->
+                new ConstraintDefinition.ForeignKey(
+                        name,
+                        key.columns(),
+                        key.table(),
+                        key.referenced(),
+                        key.isMatchFull(),
+                        key.onDelete(),
+                        key.onUpdate(),
+                        key.position());
+            case ConstraintDefinition.Unique(Statement.IndexDefinition index) ->
+                new ConstraintDefinition.Unique(new Statement.IndexDefinition(
+                        name,
+                        true,
+                        index.columns(),
+                        index.storing(),
+                        index.where(),
+                        index.position()));
+            case ConstraintDefinition.PrimaryKey _ -> definition;
+        };
     }
 
     private void addPrimaryKey(ConstraintDefinition.PrimaryKey key) {

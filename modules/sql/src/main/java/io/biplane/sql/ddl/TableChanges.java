@@ -1,6 +1,8 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Begins one {@link TableChange} in a transaction. A change that needs several versions of the
@@ -77,30 +80,24 @@ public final class TableChanges {
     /** The tables that a statement changes; none if IF EXISTS finds none. */
     public static List<TableDescriptor> targets(
             TableChange change, CatalogSnapshot catalog, SearchPath path) {
-        if (change instanceof TableChange.Alter alter) {
-            return table(catalog, path, alter.table(), alter.isIfExists());
-        }
-        if (change instanceof TableChange.RenameTable rename) {
-            return relation(catalog, path, rename.table(), rename.isIfExists()).stream()
-                    .toList();
-        }
-        if (change instanceof Statement.CreateIndex create) {
-            return table(catalog, path, create.table(), false);
-        }
-        if (change instanceof Statement.DropIndex drop) {
-            return owner(catalog, path, drop.index(), drop.isIfExists());
-        }
-        if (change instanceof TableChange.RenameIndex rename) {
-            return owner(catalog, path, rename.index(), rename.isIfExists());
-        }
-        TableChange.Truncate truncate = (TableChange.Truncate) change;
-        return ConstraintDependencies.truncated(
-                catalog,
-                truncate.tables().stream()
-                        .flatMap(name -> table(catalog, path, name, false).stream())
-                        .distinct()
-                        .toList(),
-                truncate.isCascade());
+        return switch (change) {
+            case TableChange.Alter alter -> table(catalog, path, alter.table(), alter.isIfExists());
+            case TableChange.RenameTable rename ->
+                relation(catalog, path, rename.table(), rename.isIfExists()).stream()
+                        .toList();
+            case Statement.CreateIndex create -> table(catalog, path, create.table(), false);
+            case Statement.DropIndex drop -> owner(catalog, path, drop.index(), drop.isIfExists());
+            case TableChange.RenameIndex rename ->
+                owner(catalog, path, rename.index(), rename.isIfExists());
+            case TableChange.Truncate truncate ->
+                ConstraintDependencies.truncated(
+                        catalog,
+                        truncate.tables().stream()
+                                .flatMap(name -> table(catalog, path, name, false).stream())
+                                .distinct()
+                                .toList(),
+                        truncate.isCascade());
+        };
     }
 
     private static List<TableDescriptor> table(
@@ -140,30 +137,49 @@ public final class TableChanges {
         if (tables.isEmpty()) {
             return Promise.ready(new Done(false));
         }
-        if (change instanceof TableChange.Truncate truncate) {
-            return truncate(tables, truncate);
-        }
         TableDescriptor table = tables.get(0);
-        if (change instanceof TableChange.RenameTable rename) {
-            return new ObjectStatements(objects())
-                    .rename(TableEditor.withPredicatesRenamed(table, "", ""), rename.name())
-                    .map(done -> new Done(true));
-        }
+        return switch (change) {
+            case TableChange.Truncate truncate -> truncate(tables, truncate);
+            case TableChange.RenameTable rename ->
+                new ObjectStatements(objects())
+                        .rename(TableEditor.withPredicatesRenamed(table, "", ""), rename.name())
+                        .map(done -> new Done(true));
+            case TableChange.Alter alter ->
+                alter(table, change, all -> all.addAll(alter.actions()));
+            case Statement.CreateIndex create ->
+                create.isIfNotExists()
+                                && create.index()
+                                        .name()
+                                        .flatMap(name -> table.index(name.text()))
+                                        .isPresent()
+                        ? Promise.ready(new Done(false))
+                        : alter(table, change, all -> all.addIndex(create.index()));
+            case Statement.DropIndex drop ->
+                edit(table, change, editor -> {
+                    Name name = drop.index().name();
+                    editor.dropIndex(
+                            table.index(name.text())
+                                    .orElseThrow(() ->
+                                            TableEditor.keyIsFixed("dropping a primary key", name)),
+                            drop.isCascade());
+                });
+            case TableChange.RenameIndex rename ->
+                edit(
+                        table,
+                        change,
+                        editor -> editor.renameIndex(rename.index().name().text(), rename.name()));
+        };
+    }
+
+    private Promise<Outcome> alter(
+            TableDescriptor table, TableChange change, Consumer<TableAdditions> collect) {
         TableAdditions additions = new TableAdditions(table, objects());
-        if (change instanceof TableChange.Alter alter) {
-            additions.addAll(alter.actions());
-        } else if (change instanceof Statement.CreateIndex create) {
-            if (create.isIfNotExists()
-                    && create.index()
-                            .name()
-                            .flatMap(name -> table.index(name.text()))
-                            .isPresent()) {
-                return Promise.ready(new Done(false));
-            }
-            additions.addIndex(create.index());
+        collect.accept(additions);
+        if (additions.isEmpty() && additions.deferred().isEmpty()) {
+            return Promise.ready(new Done(false));
         }
         return additions.isEmpty()
-                ? edit(table, change, additions.deferred())
+                ? edit(table, change, editor -> additions.deferred().forEach(editor::apply))
                 : additions.link().flatMap(linked -> add(additions, change));
     }
 
@@ -172,24 +188,13 @@ public final class TableChanges {
     }
 
     /** A change that adds nothing is published at once. */
-    private Promise<Outcome> edit(TableDescriptor table, TableChange change, List<Action> actions) {
+    private Promise<Outcome> edit(
+            TableDescriptor table, TableChange change, Consumer<TableEditor> edits) {
         TableEditor editor = editor(table.toBuilder()
                 .change(Optional.of(
                         PendingChange.removing(0, Phase.DROPPING, List.of(), Optional.empty())))
                 .build());
-        if (change instanceof Statement.DropIndex drop) {
-            Name name = drop.index().name();
-            editor.dropIndex(
-                    table.index(name.text())
-                            .orElseThrow(
-                                    () -> TableEditor.keyIsFixed("dropping a primary key", name)),
-                    drop.isCascade());
-        } else if (change instanceof TableChange.RenameIndex rename) {
-            editor.renameIndex(rename.index().name().text(), rename.name());
-        } else if (actions.isEmpty()) {
-            return Promise.ready(new Done(false));
-        }
-        actions.forEach(editor::apply);
+        edits.accept(editor);
         return Promise.ready(store(editor, change));
     }
 
@@ -270,16 +275,12 @@ public final class TableChanges {
                 .map(catalog::qualifiedName)
                 .toList();
         return (leased.isEmpty() ? Promise.done() : session.endLeases().apply(leased))
-                .flatMap(ended -> {
-                    Promise<?> all = Promise.done();
-                    for (TableDescriptor table : tables) {
-                        all = all.flatMap(before -> truncate(table, truncate.restartsIdentity()));
-                    }
-                    return all.map(done -> new Done(true));
-                });
+                .andThen(() ->
+                        Async.each(tables, table -> truncate(table, truncate.restartsIdentity())))
+                .map(_ -> new Done(true));
     }
 
-    private Promise<?> truncate(TableDescriptor table, boolean restartsIdentity) {
+    private Promise<Unit> truncate(TableDescriptor table, boolean restartsIdentity) {
         TreeMap<Long, Long> newIds = new TreeMap<>();
         long nextId = table.nextIndexId();
         TableDescriptor.Builder emptied = table.next().primaryIndexId(nextId++);

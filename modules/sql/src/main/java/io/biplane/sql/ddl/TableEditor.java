@@ -112,32 +112,36 @@ final class TableEditor {
 
     /** The table must have a pending change in the phase DROPPING. */
     void apply(Action action) {
-        if (action instanceof TableChange.DropColumn drop) {
-            if (!drop.isIfExists() || table.ordinal(drop.column().text()).isPresent()) {
-                dropColumn(drop.column(), drop.isCascade());
+        switch (action) {
+            case TableChange.DropColumn drop -> {
+                if (!drop.isIfExists() || table.ordinal(drop.column().text()).isPresent()) {
+                    dropColumn(drop.column(), drop.isCascade());
+                }
             }
-        } else if (action instanceof TableChange.RenameColumn rename) {
-            renameColumn(rename.column(), rename.name());
-        } else if (action instanceof TableChange.SetDefault set) {
-            ColumnDescriptor column = column(table, set.column());
-            checkNoIdentity(column, set.column());
-            replace(column.withDefault(set.value()
-                    .map(value -> objects()
-                            .withSequencesResolved(
-                                    Binder.defaultSql(value, column, session.settings()),
-                                    table.databaseId()))));
-        } else if (action instanceof TableChange.DropNotNull drop) {
-            dropNotNull(drop.column());
-        } else if (action instanceof TableChange.SetType set) {
-            setType(set);
-        } else if (action instanceof TableChange.DropConstraint drop) {
-            if (!drop.isIfExists() || hasConstraint(table, drop.constraint().text())) {
-                dropConstraint(drop.constraint(), drop.isCascade());
+            case TableChange.RenameColumn(Name column, Name name) -> renameColumn(column, name);
+            case TableChange.SetDefault set -> {
+                ColumnDescriptor column = column(table, set.column());
+                checkNoIdentity(column, set.column());
+                replace(column.withDefault(set.value()
+                        .map(value -> objects()
+                                .withSequencesResolved(
+                                        Binder.defaultSql(value, column, session.settings()),
+                                        table.databaseId()))));
             }
-        } else if (action instanceof TableChange.RenameConstraint rename) {
-            renameConstraint(rename.constraint(), rename.name());
-        } else {
-            throw new InvariantViolation("an addition needs a pending change: " + action);
+            case TableChange.DropNotNull(Name column) -> dropNotNull(column);
+            case TableChange.SetType set -> setType(set);
+            case TableChange.DropConstraint drop -> {
+                if (!drop.isIfExists() || hasConstraint(table, drop.constraint().text())) {
+                    dropConstraint(drop.constraint(), drop.isCascade());
+                }
+            }
+            case TableChange.RenameConstraint(Name constraint, Name name) ->
+                renameConstraint(constraint, name);
+            case TableChange.AddColumn _,
+                    TableChange.SetNotNull _,
+                    TableChange.AddConstraint _,
+                    TableChange.ValidateConstraint _ ->
+                throw new InvariantViolation("an addition needs a pending change: " + action);
         }
     }
 

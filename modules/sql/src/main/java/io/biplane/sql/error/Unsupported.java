@@ -87,11 +87,6 @@ public enum Unsupported {
         return text;
     }
 
-    /** What to do instead. */
-    public String remedy() {
-        return remedy;
-    }
-
     /** The refusal at a place of the statement, 0 if none is known. */
     public SqlError at(int position, Object... names) {
         return SqlError.unsupported(String.format(Locale.ROOT, text, names), remedy, position);

@@ -65,15 +65,8 @@ public final class Cancellation {
         Promise<T> first = Promise.pending();
         waiting.add(first);
         promise.onComplete(outcome -> {
-            if (first.isComplete()) {
-                return;
-            }
             waiting.remove(first);
-            if (outcome instanceof Promise.Success<T> success) {
-                first.complete(success.value());
-            } else {
-                first.fail(((Promise.Failure<T>) outcome).error());
-            }
+            first.settleIfPending(outcome);
         });
         return first;
     }

@@ -10,16 +10,16 @@ import io.biplane.sql.error.SqlState;
 public sealed interface CommitResult {
     /** Returns {@code value} if it has committed. Otherwise throws the refusal, or 40001. */
     default <T> T orThrow(T value) {
-        if (this instanceof Committed) {
-            return value;
-        }
-        if (this instanceof Refused refused) {
-            throw new SqlException(refused.error());
-        }
-        String reason = this instanceof Conflict conflict
-                ? conflict.reason()
-                : "a row has changed meanwhile";
-        throw new SqlException(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + reason);
+        return switch (this) {
+            case Committed _ -> value;
+            case Refused(SqlError error) -> throw new SqlException(error);
+            case Conflict(String reason) -> throw restart(reason);
+            case KeyExists _, GuardFailed _ -> throw restart("a row has changed meanwhile");
+        };
+    }
+
+    private static SqlException restart(String reason) {
+        return new SqlException(SqlState.SERIALIZATION_FAILURE, "restart transaction: " + reason);
     }
 
     /**

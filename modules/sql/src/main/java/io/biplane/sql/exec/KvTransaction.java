@@ -1,5 +1,6 @@
 package io.biplane.sql.exec;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -7,7 +8,6 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.error.SqlError;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -63,12 +63,7 @@ public interface KvTransaction {
      * possible.
      */
     default Promise<List<ScanPage>> scan(List<Span> spans, int maxRows) {
-        Promise<List<ScanPage>> pages = Promise.ready(new ArrayList<>());
-        for (Span span : spans) {
-            pages = pages.flatMap(
-                    all -> scan(span, maxRows, false).then(all::add).map(page -> all));
-        }
-        return pages;
+        return Async.collect(spans, span -> scan(span, maxRows, false));
     }
 
     /**

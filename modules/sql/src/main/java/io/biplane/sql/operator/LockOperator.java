@@ -1,5 +1,6 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
@@ -78,14 +79,12 @@ final class LockOperator implements Operator {
         List<Object[]> rows = batch.rows();
         int count = (int) Math.min(wanted, Math.min(rows.size(), ScanOperator.KEYS_MAX));
         unlocked = new RowBatch(rows.subList(count, rows.size()), batch.isLast());
-        Promise<List<Object[]>> locked = Promise.ready(rows.subList(0, count));
-        for (PlanNode.Locked table : tables) {
-            locked = locked.flatMap(kept -> lock(table, kept));
-        }
-        return locked.map(kept -> {
-            wanted -= kept.size();
-            return new RowBatch(kept, wanted == 0 || (batch.isLast() && count == rows.size()));
-        });
+        return Async.fold(tables, rows.subList(0, count), (kept, table) -> lock(table, kept))
+                .map(kept -> {
+                    wanted -= kept.size();
+                    return new RowBatch(
+                            kept, wanted == 0 || (batch.isLast() && count == rows.size()));
+                });
     }
 
     /** The rows without those that were skipped. */

@@ -1,8 +1,8 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
-import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.HeldRows;
 
 import java.util.ArrayList;
@@ -26,53 +26,13 @@ public interface Operator {
                 .map(last -> rows);
     }
 
-    /**
-     * Hands all rows to {@code taker}, batch by batch; complete after the last. A loop rather than
-     * a chain of promises, whose memory would grow with the input.
-     */
+    /** Hands all rows to {@code taker}, batch by batch; complete after the last. */
     default Promise<Unit> drainTo(Consumer<List<Object[]>> taker) {
-        Promise<Unit> done = Promise.pending();
-        drainTo(taker, done);
-        return done;
-    }
-
-    private void drainTo(Consumer<List<Object[]>> taker, Promise<Unit> done) {
-        try {
-            boolean isOver = false;
-            while (!isOver) {
-                Promise<RowBatch> batch = next();
-                if (!batch.isComplete()) {
-                    batch.onComplete(arrived -> {
-                        if (take(arrived, taker, done)) {
-                            drainTo(taker, done);
-                        }
-                    });
-                    return;
-                }
-                isOver = !take(batch.outcome(), taker, done);
-            }
-        } catch (SqlException failure) {
-            done.fail(failure.error());
-        }
-    }
-
-    /** Whether more will come. */
-    private static boolean take(
-            Promise.Outcome<RowBatch> arrived, Consumer<List<Object[]>> taker, Promise<Unit> done) {
-        if (arrived instanceof Promise.Failure<RowBatch> failure) {
-            done.fail(failure.error());
-            return false;
-        }
-        RowBatch batch = ((Promise.Success<RowBatch>) arrived).value();
-        try {
-            taker.accept(batch.rows());
-        } catch (SqlException failure) {
-            done.fail(failure.error());
-            return false;
-        }
-        if (batch.isLast()) {
-            done.complete(Unit.UNIT);
-        }
-        return !batch.isLast();
+        return Async.loop(
+                Unit.UNIT,
+                unit -> next().map(batch -> {
+                    taker.accept(batch.rows());
+                    return batch.isLast() ? Async.end(unit) : Async.again(unit);
+                }));
     }
 }

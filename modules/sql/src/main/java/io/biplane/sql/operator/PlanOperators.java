@@ -1,7 +1,6 @@
 package io.biplane.sql.operator;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.error.SqlError;
@@ -73,101 +72,68 @@ final class PlanOperators {
     }
 
     private static Operator whole(PlanNode node, ExecContext context) {
-        if (node instanceof PlanNode.Scan scan) {
-            return filter(new ScanOperator(scan, context), scan.filter(), context);
-        }
-        if (node instanceof PlanNode.IndexJoin join) {
-            return filter(
-                    indexJoin(of(join.input(), context), join, context), join.filter(), context);
-        }
-        if (node instanceof PlanNode.Values values) {
-            return values(values, context);
-        }
-        if (node instanceof PlanNode.Filter filter) {
-            return filter(of(filter.input(), context), Optional.of(filter.condition()), context);
-        }
-        if (node instanceof PlanNode.Project project) {
-            Evaluator[] columns = context.eval().evaluators(project.columns());
-            return new RowByRow(
-                    of(project.input(), context),
-                    context.resources(),
-                    row -> evaluate(columns, row, context.eval()));
-        }
-        if (node instanceof PlanNode.Distinct distinct) {
-            return distinct(of(distinct.input(), context), context.heldRows());
-        }
-        if (node instanceof PlanNode.Take take) {
-            return new TakeOperator(of(take.input(), context), take.limit(), context.eval());
-        }
-        if (node instanceof PlanNode.Sort sort) {
-            return new SortOperator(of(sort.input(), context), sort, context.heldRows());
-        }
-        if (node instanceof PlanNode.Group group) {
-            return new GroupOperator(
-                    of(group.input(), context), group, context, GroupOperator.Stage.WHOLE);
-        }
-        if (node instanceof PlanNode.Join join) {
-            return new JoinOperator(
-                    join,
-                    of(join.left().input(), context),
-                    of(join.right().input(), context),
-                    context);
-        }
-        if (node instanceof PlanNode.LookupJoin join) {
-            Operator left = of(join.join().left().input(), context);
-            return new LookupJoinOperator(join, left, context);
-        }
-        return nested(node, context);
-    }
-
-    /** What comes of set operations, WITH and subqueries. */
-    private static Operator nested(PlanNode node, ExecContext context) {
-        if (node instanceof PlanNode.SystemScan scan) {
-            return systemScan(scan, context);
-        }
-        if (node instanceof PlanNode.Lock lock) {
-            return LockOperator.of(lock, context);
-        }
-        if (node instanceof PlanNode.Single single) {
-            return single(of(single.input(), context), context.heldRows());
-        }
-        if (node instanceof PlanNode.ProjectSet set) {
-            return new ProjectSetOperator(set, of(set.input(), context), context);
-        }
-        if (node instanceof PlanNode.Window window) {
-            return new WindowOperator(of(window.input(), context), window, context);
-        }
-        if (node instanceof PlanNode.Append append) {
-            return append(of(append.left(), context), of(append.right(), context));
-        }
-        if (node instanceof PlanNode.Match match) {
-            return new MatchOperator(
-                    match.kind(),
-                    of(match.left(), context),
-                    of(match.right(), context),
-                    context.heldRows());
-        }
-        if (node instanceof PlanNode.With with) {
-            Operator definition = of(with.definition(), context);
-            CommonRows more = context.commonRows().with(with.id(), definition);
-            return of(with.body(), context.with(more));
-        }
-        if (node instanceof PlanNode.WithScan scan) {
-            return commonRows(scan.id(), context);
-        }
-        if (node instanceof PlanNode.WorkScan scan) {
-            return commonRows(scan.id(), context);
-        }
-        if (node instanceof PlanNode.Recursion recursion) {
-            return new RecursionOperator(recursion, context);
-        }
-        if (node instanceof PlanNode.Once once) {
-            return () -> context.kept().rows(once, context).map(rows -> new RowBatch(rows, true));
-        }
-        if (node instanceof PlanNode.Apply apply) {
-            return new ApplyOperator(apply, of(apply.left(), context), context);
-        }
-        throw new InvariantViolation("no operator for " + node);
+        return switch (node) {
+            case PlanNode.Scan scan ->
+                filter(new ScanOperator(scan, context), scan.filter(), context);
+            case PlanNode.IndexJoin join ->
+                filter(indexJoin(of(join.input(), context), join, context), join.filter(), context);
+            case PlanNode.Values values -> values(values, context);
+            case PlanNode.Filter(PlanNode input, Scalar condition) ->
+                filter(of(input, context), Optional.of(condition), context);
+            case PlanNode.Project project -> {
+                Evaluator[] columns = context.eval().evaluators(project.columns());
+                yield new RowByRow(
+                        of(project.input(), context),
+                        context.resources(),
+                        row -> evaluate(columns, row, context.eval()));
+            }
+            case PlanNode.Distinct(PlanNode input) ->
+                distinct(of(input, context), context.heldRows());
+            case PlanNode.Take(PlanNode input, PlanNode.Limit limit) ->
+                new TakeOperator(of(input, context), limit, context.eval());
+            case PlanNode.Sort sort ->
+                new SortOperator(of(sort.input(), context), sort, context.heldRows());
+            case PlanNode.Group group ->
+                new GroupOperator(
+                        of(group.input(), context), group, context, GroupOperator.Stage.WHOLE);
+            case PlanNode.Join join ->
+                new JoinOperator(
+                        join,
+                        of(join.left().input(), context),
+                        of(join.right().input(), context),
+                        context);
+            case PlanNode.LookupJoin join -> {
+                Operator left = of(join.join().left().input(), context);
+                yield new LookupJoinOperator(join, left, context);
+            }
+            case PlanNode.SystemScan scan -> systemScan(scan, context);
+            case PlanNode.Lock lock -> LockOperator.of(lock, context);
+            case PlanNode.Single(PlanNode input) -> single(of(input, context), context.heldRows());
+            case PlanNode.ProjectSet set ->
+                new ProjectSetOperator(set, of(set.input(), context), context);
+            case PlanNode.Window window ->
+                new WindowOperator(of(window.input(), context), window, context);
+            case PlanNode.Append(PlanNode left, PlanNode right) ->
+                append(of(left, context), of(right, context));
+            case PlanNode.Match match ->
+                new MatchOperator(
+                        match.kind(),
+                        of(match.left(), context),
+                        of(match.right(), context),
+                        context.heldRows());
+            case PlanNode.With with -> {
+                Operator definition = of(with.definition(), context);
+                CommonRows more = context.commonRows().with(with.id(), definition);
+                yield of(with.body(), context.with(more));
+            }
+            case PlanNode.WithScan(int id) -> commonRows(id, context);
+            case PlanNode.WorkScan(int id) -> commonRows(id, context);
+            case PlanNode.Recursion recursion -> new RecursionOperator(recursion, context);
+            case PlanNode.Once once ->
+                () -> context.kept().rows(once, context).map(rows -> new RowBatch(rows, true));
+            case PlanNode.Apply apply ->
+                new ApplyOperator(apply, of(apply.left(), context), context);
+        };
     }
 
     private static Operator commonRows(int id, ExecContext context) {

@@ -152,26 +152,25 @@ public final class AlterSyntax {
     }
 
     static String unparse(TableChange change) {
-        if (change instanceof TableChange.Alter alter) {
-            return "ALTER TABLE " + ifExists(alter.isIfExists()) + Unparser.table(alter.table())
-                    + " " + Unparser.list(alter.actions(), AlterSyntax::unparse);
-        }
-        if (change instanceof TableChange.RenameTable rename) {
-            return "ALTER TABLE " + ifExists(rename.isIfExists()) + Unparser.table(rename.table())
-                    + " RENAME TO " + name(rename.name());
-        }
-        if (change instanceof TableChange.RenameIndex rename) {
-            return "ALTER INDEX " + ifExists(rename.isIfExists()) + unparse(rename.index())
-                    + " RENAME TO " + name(rename.name());
-        }
-        if (change instanceof Statement.DropIndex drop) {
-            return "DROP INDEX " + ifExists(drop.isIfExists()) + unparse(drop.index())
-                    + cascade(drop.isCascade());
-        }
-        TableChange.Truncate truncate = (TableChange.Truncate) change;
-        return "TRUNCATE TABLE " + Unparser.list(truncate.tables(), Unparser::table)
-                + (truncate.restartsIdentity() ? " RESTART IDENTITY" : "")
-                + cascade(truncate.isCascade());
+        return switch (change) {
+            case TableChange.Alter alter ->
+                "ALTER TABLE " + ifExists(alter.isIfExists()) + Unparser.table(alter.table()) + " "
+                        + Unparser.list(alter.actions(), AlterSyntax::unparse);
+            case TableChange.RenameTable rename ->
+                "ALTER TABLE " + ifExists(rename.isIfExists()) + Unparser.table(rename.table())
+                        + " RENAME TO " + name(rename.name());
+            case TableChange.RenameIndex rename ->
+                "ALTER INDEX " + ifExists(rename.isIfExists()) + unparse(rename.index())
+                        + " RENAME TO " + name(rename.name());
+            case Statement.DropIndex drop ->
+                "DROP INDEX " + ifExists(drop.isIfExists()) + unparse(drop.index())
+                        + cascade(drop.isCascade());
+            case Statement.CreateIndex create -> Unparser.unparse(create);
+            case TableChange.Truncate truncate ->
+                "TRUNCATE TABLE " + Unparser.list(truncate.tables(), Unparser::table)
+                        + (truncate.restartsIdentity() ? " RESTART IDENTITY" : "")
+                        + cascade(truncate.isCascade());
+        };
     }
 
     private static String unparse(TableChange.IndexName index) {
@@ -188,61 +187,57 @@ public final class AlterSyntax {
 
     /** The inverse of {@link #parse}. */
     public static String unparse(Action action) {
-        if (action instanceof TableChange.AddColumn add) {
-            StringBuilder text = new StringBuilder("ADD COLUMN ")
-                    .append(add.isIfNotExists() ? "IF NOT EXISTS " : "")
-                    .append(TableUnparser.column(add.column()));
-            add.constraints().forEach(one -> text.append(' ').append(onColumn(one)));
-            return text.toString();
-        }
-        if (action instanceof TableChange.AddConstraint add) {
-            return "ADD " + TableUnparser.constraint(add.constraint())
-                    + (add.isNotValid() ? " NOT VALID" : "");
-        }
-        if (action instanceof TableChange.DropColumn drop) {
-            return "DROP COLUMN " + ifExists(drop.isIfExists()) + name(drop.column())
-                    + cascade(drop.isCascade());
-        }
-        if (action instanceof TableChange.DropConstraint drop) {
-            return "DROP CONSTRAINT " + ifExists(drop.isIfExists()) + name(drop.constraint())
-                    + cascade(drop.isCascade());
-        }
-        if (action instanceof TableChange.RenameColumn rename) {
-            return "RENAME COLUMN " + name(rename.column()) + " TO " + name(rename.name());
-        }
-        if (action instanceof TableChange.RenameConstraint rename) {
-            return "RENAME CONSTRAINT " + name(rename.constraint()) + " TO " + name(rename.name());
-        }
-        if (action instanceof TableChange.ValidateConstraint validate) {
-            return "VALIDATE CONSTRAINT " + name(validate.constraint());
-        }
-        if (action instanceof TableChange.SetDefault set) {
-            return "ALTER COLUMN " + name(set.column())
-                    + set.value()
-                            .map(value -> " SET DEFAULT " + Unparser.unparse(value))
-                            .orElse(" DROP DEFAULT");
-        }
-        if (action instanceof TableChange.SetType set) {
-            return "ALTER COLUMN " + name(set.column()) + " TYPE " + ExprUnparser.type(set.type())
-                    + Unparser.clause(" USING ", set.using());
-        }
-        return action instanceof TableChange.SetNotNull set
-                ? "ALTER COLUMN " + name(set.column()) + " SET NOT NULL"
-                : "ALTER COLUMN " + name(((TableChange.DropNotNull) action).column())
-                        + " DROP NOT NULL";
+        return switch (action) {
+            case TableChange.AddColumn add -> {
+                StringBuilder text = new StringBuilder("ADD COLUMN ")
+                        .append(add.isIfNotExists() ? "IF NOT EXISTS " : "")
+                        .append(TableUnparser.column(add.column()));
+                add.constraints().forEach(one -> text.append(' ').append(onColumn(one)));
+                yield text.toString();
+            }
+            case TableChange.AddConstraint add ->
+                "ADD " + TableUnparser.constraint(add.constraint())
+                        + (add.isNotValid() ? " NOT VALID" : "");
+            case TableChange.DropColumn drop ->
+                "DROP COLUMN " + ifExists(drop.isIfExists()) + name(drop.column())
+                        + cascade(drop.isCascade());
+            case TableChange.DropConstraint drop ->
+                "DROP CONSTRAINT " + ifExists(drop.isIfExists()) + name(drop.constraint())
+                        + cascade(drop.isCascade());
+            case TableChange.RenameColumn(Name column, Name name) ->
+                "RENAME COLUMN " + name(column) + " TO " + name(name);
+            case TableChange.RenameConstraint(Name constraint, Name name) ->
+                "RENAME CONSTRAINT " + name(constraint) + " TO " + name(name);
+            case TableChange.ValidateConstraint(Name constraint) ->
+                "VALIDATE CONSTRAINT " + name(constraint);
+            case TableChange.SetDefault set ->
+                "ALTER COLUMN " + name(set.column())
+                        + set.value()
+                                .map(value -> " SET DEFAULT " + Unparser.unparse(value))
+                                .orElse(" DROP DEFAULT");
+            case TableChange.SetType set ->
+                "ALTER COLUMN " + name(set.column()) + " TYPE " + ExprUnparser.type(set.type())
+                        + Unparser.clause(" USING ", set.using());
+            case TableChange.SetNotNull(Name column) ->
+                "ALTER COLUMN " + name(column) + " SET NOT NULL";
+            case TableChange.DropNotNull(Name column) ->
+                "ALTER COLUMN " + name(column) + " DROP NOT NULL";
+        };
     }
 
     /** A constraint without the list that names its column. */
     private static String onColumn(ConstraintDefinition constraint) {
         String text = TableUnparser.constraint(constraint);
-        if (constraint instanceof ConstraintDefinition.ForeignKey key) {
-            return text.replace("FOREIGN KEY " + Unparser.names(key.columns()) + " ", "");
-        }
-        if (constraint instanceof ConstraintDefinition.Check) {
-            return text;
-        }
-        return constraint.name().map(name -> "CONSTRAINT " + name(name) + " ").orElse("")
-                + (constraint instanceof ConstraintDefinition.Unique ? "UNIQUE" : "PRIMARY KEY");
+        return switch (constraint) {
+            case ConstraintDefinition.ForeignKey key ->
+                text.replace("FOREIGN KEY " + Unparser.names(key.columns()) + " ", "");
+            case ConstraintDefinition.Check _ -> text;
+            case ConstraintDefinition.PrimaryKey _, ConstraintDefinition.Unique _ ->
+                constraint.name().map(name -> "CONSTRAINT " + name(name) + " ").orElse("")
+                        + (constraint instanceof ConstraintDefinition.Unique
+                                ? "UNIQUE"
+                                : "PRIMARY KEY");
+        };
     }
 
     private static String name(Name name) {

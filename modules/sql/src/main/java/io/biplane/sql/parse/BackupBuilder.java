@@ -73,15 +73,13 @@ final class BackupBuilder {
 
     /** The option of RESTORE that gives these targets another name. */
     static Optional<String> renamingOption(BackupStatement.Targets targets) {
-        if (targets instanceof BackupStatement.Tables) {
-            return Optional.of(BackupOptions.INTO_DB);
-        }
-        if (targets instanceof BackupStatement.Databases) {
-            return Optional.of(BackupOptions.NEW_DB_NAME);
-        }
-        return targets instanceof BackupStatement.VirtualCluster
-                ? Optional.of(BackupOptions.VIRTUAL_CLUSTER_NAME)
-                : Optional.empty();
+        return switch (targets) {
+            case BackupStatement.Tables _ -> Optional.of(BackupOptions.INTO_DB);
+            case BackupStatement.Databases _ -> Optional.of(BackupOptions.NEW_DB_NAME);
+            case BackupStatement.VirtualCluster _ ->
+                Optional.of(BackupOptions.VIRTUAL_CLUSTER_NAME);
+            case BackupStatement.OwnCluster _ -> Optional.empty();
+        };
     }
 
     static BackupStatement show(BiplaneSqlParser.ShowBackupsContext context) {

@@ -1,6 +1,5 @@
 package io.biplane.sql.parse;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ConnectionStatement;
 
 import org.jspecify.annotations.NullMarked;
@@ -26,19 +25,17 @@ final class ConnectionSyntax {
     }
 
     static String unparse(ConnectionStatement statement) {
-        if (statement instanceof ConnectionStatement.Create create) {
-            return create.tag() + (create.isIfNotExists() ? " IF NOT EXISTS " : " ")
-                    + ExprUnparser.quoted(create.name()) + " AS "
-                    + ExprUnparser.quoted(create.uri());
-        }
-        if (statement instanceof ConnectionStatement.Drop drop) {
-            return drop.tag() + " " + ExprUnparser.quoted(drop.name());
-        }
-        if (statement instanceof ConnectionStatement.Show show) {
-            return show.name()
-                    .map(name -> "SHOW EXTERNAL CONNECTION " + ExprUnparser.quoted(name))
-                    .orElse(show.tag());
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case ConnectionStatement.Create create ->
+                create.tag() + (create.isIfNotExists() ? " IF NOT EXISTS " : " ")
+                        + ExprUnparser.quoted(create.name()) + " AS "
+                        + ExprUnparser.quoted(create.uri());
+            case ConnectionStatement.Drop drop ->
+                drop.tag() + " " + ExprUnparser.quoted(drop.name());
+            case ConnectionStatement.Show show ->
+                show.name()
+                        .map(name -> "SHOW EXTERNAL CONNECTION " + ExprUnparser.quoted(name))
+                        .orElse(show.tag());
+        };
     }
 }

@@ -80,13 +80,14 @@ final class CursorSyntax {
 
     static String unparse(Statement.OnCursor statement) {
         String cursor = Unparser.name(statement.cursor().text());
-        if (statement instanceof Statement.Declare declare) {
-            return "DECLARE " + cursor + " CURSOR" + (declare.isHeld() ? " WITH HOLD" : "")
-                    + " FOR " + QueryUnparser.unparse(declare.query());
-        }
-        return statement instanceof Statement.Fetch fetch
-                ? (fetch.isMove() ? "MOVE " : "FETCH ") + fetch.direction() + " " + fetch.count()
-                        + " FROM " + cursor
-                : "CLOSE " + cursor;
+        return switch (statement) {
+            case Statement.Declare declare ->
+                "DECLARE " + cursor + " CURSOR" + (declare.isHeld() ? " WITH HOLD" : "") + " FOR "
+                        + QueryUnparser.unparse(declare.query());
+            case Statement.Fetch fetch ->
+                (fetch.isMove() ? "MOVE " : "FETCH ") + fetch.direction() + " " + fetch.count()
+                        + " FROM " + cursor;
+            case Statement.Close _ -> "CLOSE " + cursor;
+        };
     }
 }

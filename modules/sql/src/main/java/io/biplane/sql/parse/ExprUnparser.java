@@ -1,6 +1,5 @@
 package io.biplane.sql.parse;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Expr.TypeName;
 import io.biplane.sql.ast.Query;
@@ -62,108 +61,85 @@ final class ExprUnparser {
     }
 
     static String unparse(Expr expr) {
-        if (expr instanceof Expr.NullLiteral) {
-            return "NULL";
-        }
-        if (expr instanceof Expr.BoolLiteral literal) {
-            return literal.value() ? "true" : "false";
-        }
-        if (expr instanceof Expr.IntegerLiteral literal) {
-            return literal.digits();
-        }
-        if (expr instanceof Expr.DecimalLiteral literal) {
-            return literal.text();
-        }
-        if (expr instanceof Expr.StringLiteral literal) {
-            return quoted(literal.value());
-        }
-        if (expr instanceof Expr.BytesLiteral literal) {
-            return "x'" + literal.hexDigits() + "'";
-        }
-        if (expr instanceof Expr.Placeholder placeholder) {
-            return "$" + placeholder.number();
-        }
-        if (expr instanceof Expr.Default) {
-            return "DEFAULT";
-        }
-        if (expr instanceof Expr.ColumnName column) {
-            return column.qualifiers().stream()
-                            .map(part -> Unparser.name(part) + ".")
-                            .collect(Collectors.joining())
-                    + Unparser.name(column.column());
-        }
-        return compound(expr);
+        return switch (expr) {
+            case Expr.NullLiteral _ -> "NULL";
+            case Expr.BoolLiteral literal -> literal.value() ? "true" : "false";
+            case Expr.IntegerLiteral literal -> literal.digits();
+            case Expr.DecimalLiteral literal -> literal.text();
+            case Expr.StringLiteral literal -> quoted(literal.value());
+            case Expr.BytesLiteral literal -> "x'" + literal.hexDigits() + "'";
+            case Expr.Placeholder placeholder -> "$" + placeholder.number();
+            case Expr.Default _ -> "DEFAULT";
+            case Expr.ColumnName column ->
+                column.qualifiers().stream()
+                                .map(part -> Unparser.name(part) + ".")
+                                .collect(Collectors.joining())
+                        + Unparser.name(column.column());
+            case Expr.Unary unary ->
+                switch (unary.operator()) {
+                    case NOT -> "(NOT " + unparse(unary.operand()) + ")";
+                    case MINUS -> "(- " + unparse(unary.operand()) + ")";
+                    case PLUS -> "(+ " + unparse(unary.operand()) + ")";
+                };
+            case Expr.Binary binary ->
+                "(" + unparse(binary.left()) + " " + binary.operator().symbol() + " "
+                        + unparse(binary.right()) + ")";
+            case Expr.FunctionCall call -> call(call);
+            case Expr.Collate collate ->
+                unparse(collate.operand()) + " COLLATE " + Unparser.name(collate.collation());
+            case Expr.Aggregated aggregated -> aggregated(aggregated);
+            case Expr.Windowed windowed -> {
+                String partition = windowed.partition().isEmpty()
+                        ? ""
+                        : "PARTITION BY "
+                                + Unparser.list(windowed.partition(), ExprUnparser::unparse);
+                yield unparse(windowed.call()) + " OVER (" + partition + order(windowed.order())
+                        + windowed.frame().text(ExprUnparser::unparse) + ")";
+            }
+            case Expr.Case choice -> choice(choice);
+            case Expr.ArrayLiteral array ->
+                "ARRAY[" + Unparser.list(array.elements(), ExprUnparser::unparse) + "]";
+            case Expr.Row row ->
+                (row.items().size() < 2 ? "ROW(" : "(")
+                        + Unparser.list(row.items(), ExprUnparser::unparse) + ")";
+            case Expr.Subscript subscript ->
+                "(" + unparse(subscript.array()) + ")[" + unparse(subscript.index()) + "]";
+            case Expr.Field field ->
+                "(" + unparse(field.record()) + ")." + Unparser.name(field.name());
+            case Expr.Cast cast ->
+                "CAST(" + unparse(cast.operand()) + " AS " + type(cast.type()) + ")";
+            case Expr.Subquery subquery -> "(" + QueryUnparser.unparse(subquery.query()) + ")";
+            case Expr.Exists exists -> "EXISTS (" + QueryUnparser.unparse(exists.query()) + ")";
+            case Expr.ArrayQuery array -> "ARRAY(" + QueryUnparser.unparse(array.query()) + ")";
+            case Expr.Quantified quantified -> quantified(quantified);
+
+            case Expr.IsTest is ->
+                "(" + unparse(is.operand()) + " IS " + not(is.isNegated()) + is.test() + ")";
+            case Expr.IsDistinct is ->
+                "(" + unparse(is.left()) + " IS " + not(is.isNegated()) + "DISTINCT FROM "
+                        + unparse(is.right()) + ")";
+            case Expr.Between between -> {
+                Expr.Range range = between.range();
+                yield "(" + unparse(range.operand()) + " " + not(between.isNegated()) + "BETWEEN "
+                        + (between.isSymmetric() ? "SYMMETRIC " : "") + unparse(range.low())
+                        + " AND "
+                        + unparse(range.high()) + ")";
+            }
+            case Expr.InList in ->
+                "(" + unparse(in.operand()) + " " + not(in.isNegated()) + "IN ("
+                        + Unparser.list(in.items(), ExprUnparser::unparse) + "))";
+            case Expr.Like like ->
+                "(" + unparse(like.operand()) + " " + not(like.isNegated())
+                        + (like.isCaseInsensitive() ? "ILIKE " : "LIKE ") + unparse(like.pattern())
+                        + ")";
+        };
     }
 
-    private static String compound(Expr expr) {
-        if (expr instanceof Expr.Unary unary) {
-            return switch (unary.operator()) {
-                case NOT -> "(NOT " + unparse(unary.operand()) + ")";
-                case MINUS -> "(- " + unparse(unary.operand()) + ")";
-                case PLUS -> "(+ " + unparse(unary.operand()) + ")";
-            };
-        }
-        if (expr instanceof Expr.Binary binary) {
-            return "(" + unparse(binary.left()) + " " + binary.operator().symbol() + " "
-                    + unparse(binary.right()) + ")";
-        }
-        if (expr instanceof Expr.FunctionCall call) {
-            return call(call);
-        }
-        if (expr instanceof Expr.Collate collate) {
-            return unparse(collate.operand()) + " COLLATE " + Unparser.name(collate.collation());
-        }
-        if (expr instanceof Expr.Aggregated aggregated) {
-            return aggregated(aggregated);
-        }
-        if (expr instanceof Expr.Windowed windowed) {
-            String partition = windowed.partition().isEmpty()
-                    ? ""
-                    : "PARTITION BY " + Unparser.list(windowed.partition(), ExprUnparser::unparse);
-            return unparse(windowed.call()) + " OVER (" + partition + order(windowed.order())
-                    + windowed.frame().text(ExprUnparser::unparse) + ")";
-        }
-        if (expr instanceof Expr.Case choice) {
-            return choice(choice);
-        }
-        if (expr instanceof Expr.ArrayLiteral array) {
-            return "ARRAY[" + Unparser.list(array.elements(), ExprUnparser::unparse) + "]";
-        }
-        if (expr instanceof Expr.Row row) {
-            return (row.items().size() < 2 ? "ROW(" : "(")
-                    + Unparser.list(row.items(), ExprUnparser::unparse) + ")";
-        }
-        if (expr instanceof Expr.Subscript subscript) {
-            return "(" + unparse(subscript.array()) + ")[" + unparse(subscript.index()) + "]";
-        }
-        if (expr instanceof Expr.Field field) {
-            return "(" + unparse(field.record()) + ")." + Unparser.name(field.name());
-        }
-        if (expr instanceof Expr.Cast cast) {
-            return "CAST(" + unparse(cast.operand()) + " AS " + type(cast.type()) + ")";
-        }
-        return expr instanceof Expr.Subquery
-                        || expr instanceof Expr.Exists
-                        || expr instanceof Expr.ArrayQuery
-                        || expr instanceof Expr.Quantified
-                ? query(expr)
-                : predicate(expr);
-    }
-
-    private static String query(Expr expr) {
-        if (expr instanceof Expr.Subquery subquery) {
-            return "(" + QueryUnparser.unparse(subquery.query()) + ")";
-        }
-        if (expr instanceof Expr.Exists exists) {
-            return "EXISTS (" + QueryUnparser.unparse(exists.query()) + ")";
-        }
-        if (expr instanceof Expr.ArrayQuery array) {
-            return "ARRAY(" + QueryUnparser.unparse(array.query()) + ")";
-        }
-        Expr.Quantified quantified = (Expr.Quantified) expr;
-        String over = quantified.over() instanceof Expr.QueryQuantity query
-                ? QueryUnparser.unparse(query.query())
-                : unparse(((Expr.ArrayQuantity) quantified.over()).array());
+    private static String quantified(Expr.Quantified quantified) {
+        String over = switch (quantified.over()) {
+            case Expr.QueryQuantity query -> QueryUnparser.unparse(query.query());
+            case Expr.ArrayQuantity(Expr array) -> unparse(array);
+        };
         return "(" + unparse(quantified.operand()) + " " + quantified.operator().symbol()
                 + (quantified.isAll() ? " ALL (" : " ANY (") + over + "))";
     }
@@ -180,32 +156,6 @@ final class ExprUnparser {
 
     private static String order(List<Query.Sort> keys) {
         return keys.isEmpty() ? "" : " ORDER BY " + Unparser.list(keys, QueryUnparser::sort);
-    }
-
-    private static String predicate(Expr expr) {
-        if (expr instanceof Expr.IsTest is) {
-            return "(" + unparse(is.operand()) + " IS " + not(is.isNegated()) + is.test() + ")";
-        }
-        if (expr instanceof Expr.IsDistinct is) {
-            return "(" + unparse(is.left()) + " IS " + not(is.isNegated()) + "DISTINCT FROM "
-                    + unparse(is.right()) + ")";
-        }
-        if (expr instanceof Expr.Between between) {
-            Expr.Range range = between.range();
-            return "(" + unparse(range.operand()) + " " + not(between.isNegated()) + "BETWEEN "
-                    + (between.isSymmetric() ? "SYMMETRIC " : "") + unparse(range.low()) + " AND "
-                    + unparse(range.high()) + ")";
-        }
-        if (expr instanceof Expr.InList in) {
-            return "(" + unparse(in.operand()) + " " + not(in.isNegated()) + "IN ("
-                    + Unparser.list(in.items(), ExprUnparser::unparse) + "))";
-        }
-        if (expr instanceof Expr.Like like) {
-            return "(" + unparse(like.operand()) + " " + not(like.isNegated())
-                    + (like.isCaseInsensitive() ? "ILIKE " : "LIKE ") + unparse(like.pattern())
-                    + ")";
-        }
-        throw InvariantViolation.noCase(expr);
     }
 
     private static String not(boolean isNegated) {

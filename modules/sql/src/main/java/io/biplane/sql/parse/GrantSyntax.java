@@ -1,6 +1,5 @@
 package io.biplane.sql.parse;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.BackupStatement.TablePattern;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query;
@@ -132,29 +131,24 @@ final class GrantSyntax {
     }
 
     static String unparse(PrivilegeStatement statement) {
-        if (statement instanceof PrivilegeStatement.Grant grant) {
-            return grant.change().text("", " ON " + text(grant.target()), Unparser::name);
-        }
-        if (statement instanceof PrivilegeStatement.AlterDefaults alter) {
-            return alter.tag() + text(alter.defaults()) + " "
-                    + alter.change().text("", " ON TABLES", Unparser::name);
-        }
-        if (statement instanceof PrivilegeStatement.SetOwner set) {
-            return "ALTER " + text(set.target()) + " OWNER TO " + Unparser.name(set.owner());
-        }
-        if (statement instanceof PrivilegeStatement.Reassign reassign) {
-            return reassign.tag() + clause(" ", reassign.from()) + " TO "
-                    + Unparser.name(reassign.to());
-        }
-        if (statement instanceof PrivilegeStatement.ShowGrants show) {
-            return "SHOW GRANTS"
-                    + show.target().map(target -> " ON " + text(target)).orElse("")
-                    + clause(" FOR ", show.grantees());
-        }
-        if (statement instanceof PrivilegeStatement.ShowDefaults show) {
-            return "SHOW DEFAULT PRIVILEGES" + text(show.defaults());
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case PrivilegeStatement.Grant grant ->
+                grant.change().text("", " ON " + text(grant.target()), Unparser::name);
+            case PrivilegeStatement.AlterDefaults alter ->
+                alter.tag() + text(alter.defaults()) + " "
+                        + alter.change().text("", " ON TABLES", Unparser::name);
+            case PrivilegeStatement.SetOwner(PrivilegeStatement.Target target, String owner) ->
+                "ALTER " + text(target) + " OWNER TO " + Unparser.name(owner);
+            case PrivilegeStatement.Reassign reassign ->
+                reassign.tag() + clause(" ", reassign.from()) + " TO "
+                        + Unparser.name(reassign.to());
+            case PrivilegeStatement.ShowGrants show ->
+                "SHOW GRANTS"
+                        + show.target().map(target -> " ON " + text(target)).orElse("")
+                        + clause(" FOR ", show.grantees());
+            case PrivilegeStatement.ShowDefaults(PrivilegeStatement.Defaults defaults) ->
+                "SHOW DEFAULT PRIVILEGES" + text(defaults);
+        };
     }
 
     private static String text(PrivilegeStatement.Target target) {

@@ -14,62 +14,56 @@ final class ObjectUnparser {
     private ObjectUnparser() {}
 
     static String unparse(ObjectStatement statement) {
-        if (statement instanceof ObjectStatement.CreateSequence create) {
-            return created("SEQUENCE", create) + options(create.options());
-        }
-        if (statement instanceof ObjectStatement.AlterSequence alter) {
-            return alter.tag()
-                    + ifExists(alter.isIfExists())
-                    + Unparser.table(alter.name())
-                    + options(alter.options());
-        }
-        if (statement instanceof ObjectStatement.Rename rename) {
-            return rename.tag() + ifExists(rename.isIfExists()) + Unparser.table(rename.name())
-                    + " RENAME TO " + Unparser.name(rename.newName().text());
-        }
-        if (statement instanceof ObjectStatement.CreateView create) {
-            return created(create.isOrReplace() ? "OR REPLACE VIEW" : "VIEW", create)
-                    + query(create.columns(), create.query());
-        }
-        if (statement instanceof ObjectStatement.CreateTableAs create) {
-            return created("TABLE", create)
-                    + query(create.columns(), create.query())
-                    + (create.hasData() ? "" : " WITH NO DATA");
-        }
-        if (statement instanceof ObjectStatement.CreateEnum create) {
-            return created("TYPE", create) + " AS ENUM ("
-                    + Unparser.list(create.labels(), ExprUnparser::quoted) + ")";
-        }
-        if (statement instanceof ObjectStatement.AddValue add) {
-            return "ALTER TYPE " + Unparser.table(add.name()) + " ADD VALUE"
-                    + ifNotExists(add.isIfNotExists())
-                    + ExprUnparser.quoted(add.label())
-                    + add.neighbor()
-                            .map(label -> (add.isBefore() ? " BEFORE " : " AFTER ")
-                                    + ExprUnparser.quoted(label))
-                            .orElse("");
-        }
-        if (statement instanceof ObjectStatement.CreateSchema create) {
-            return create.tag()
-                    + ifNotExists(create.isIfNotExists())
-                    + Unparser.table(create.name())
-                    + create.owner()
-                            .map(owner -> " AUTHORIZATION " + Unparser.name(owner))
-                            .orElse("");
-        }
-        if (statement instanceof ObjectStatement.Drop drop) {
-            return drop.tag()
-                    + ifExists(drop.isIfExists())
-                    + Unparser.list(drop.names(), Unparser::table)
-                    + (drop.isCascade() ? " CASCADE" : "");
-        }
-        if (statement instanceof ObjectStatement.Comment comment) {
-            return "COMMENT ON " + comment.target() + " " + commented(comment) + " IS "
-                    + comment.text().map(ExprUnparser::quoted).orElse("NULL");
-        }
-        ObjectStatement.Show show = (ObjectStatement.Show) statement;
-        return "SHOW " + show.listed()
-                + show.from().map(name -> " FROM " + Unparser.name(name.text())).orElse("");
+        return switch (statement) {
+            case ObjectStatement.CreateSequence create ->
+                created("SEQUENCE", create) + options(create.options());
+            case ObjectStatement.AlterSequence alter ->
+                alter.tag()
+                        + ifExists(alter.isIfExists())
+                        + Unparser.table(alter.name())
+                        + options(alter.options());
+            case ObjectStatement.Rename rename ->
+                rename.tag() + ifExists(rename.isIfExists()) + Unparser.table(rename.name())
+                        + " RENAME TO " + Unparser.name(rename.newName().text());
+            case ObjectStatement.CreateView create ->
+                created(create.isOrReplace() ? "OR REPLACE VIEW" : "VIEW", create)
+                        + query(create.columns(), create.query());
+            case ObjectStatement.CreateTableAs create ->
+                created("TABLE", create)
+                        + query(create.columns(), create.query())
+                        + (create.hasData() ? "" : " WITH NO DATA");
+            case ObjectStatement.CreateEnum create ->
+                created("TYPE", create) + " AS ENUM ("
+                        + Unparser.list(create.labels(), ExprUnparser::quoted) + ")";
+            case ObjectStatement.AddValue add ->
+                "ALTER TYPE " + Unparser.table(add.name()) + " ADD VALUE"
+                        + ifNotExists(add.isIfNotExists())
+                        + ExprUnparser.quoted(add.label())
+                        + add.neighbor()
+                                .map(label -> (add.isBefore() ? " BEFORE " : " AFTER ")
+                                        + ExprUnparser.quoted(label))
+                                .orElse("");
+            case ObjectStatement.CreateSchema create ->
+                create.tag()
+                        + ifNotExists(create.isIfNotExists())
+                        + Unparser.table(create.name())
+                        + create.owner()
+                                .map(owner -> " AUTHORIZATION " + Unparser.name(owner))
+                                .orElse("");
+            case ObjectStatement.Drop drop ->
+                drop.tag()
+                        + ifExists(drop.isIfExists())
+                        + Unparser.list(drop.names(), Unparser::table)
+                        + (drop.isCascade() ? " CASCADE" : "");
+            case ObjectStatement.Comment comment ->
+                "COMMENT ON " + comment.target() + " " + commented(comment) + " IS "
+                        + comment.text().map(ExprUnparser::quoted).orElse("NULL");
+            case ObjectStatement.Show show ->
+                "SHOW " + show.listed()
+                        + show.from()
+                                .map(name -> " FROM " + Unparser.name(name.text()))
+                                .orElse("");
+        };
     }
 
     private static String commented(ObjectStatement.Comment comment) {
@@ -107,15 +101,14 @@ final class ObjectUnparser {
     }
 
     private static String option(ObjectStatement.SequenceOption option) {
-        if (option instanceof ObjectStatement.OfType of) {
-            return "AS " + ExprUnparser.type(of.type());
-        }
-        if (option instanceof ObjectStatement.OwnedBy owned) {
-            return "OWNED BY " + owned.column().map(Unparser::table).orElse("NONE");
-        }
-        ObjectStatement.Numeric numeric = (ObjectStatement.Numeric) option;
-        return (numeric.isNo() ? "NO " : "")
-                + numeric.word()
-                + numeric.value().map(value -> " " + value).orElse("");
+        return switch (option) {
+            case ObjectStatement.OfType of -> "AS " + ExprUnparser.type(of.type());
+            case ObjectStatement.OwnedBy owned ->
+                "OWNED BY " + owned.column().map(Unparser::table).orElse("NONE");
+            case ObjectStatement.Numeric numeric ->
+                (numeric.isNo() ? "NO " : "")
+                        + numeric.word()
+                        + numeric.value().map(value -> " " + value).orElse("");
+        };
     }
 }

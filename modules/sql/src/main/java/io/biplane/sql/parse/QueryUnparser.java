@@ -1,6 +1,5 @@
 package io.biplane.sql.parse;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Source;
@@ -46,19 +45,18 @@ final class QueryUnparser {
     }
 
     private static String body(Query.Body body) {
-        if (body instanceof Query.Block block) {
-            return block(block);
-        }
-        if (body instanceof Query.Values values) {
-            return "VALUES "
-                    + Unparser.list(
-                            values.rows(),
-                            row -> "(" + Unparser.list(row, ExprUnparser::unparse) + ")");
-        }
-        Query.SetOperation operation = (Query.SetOperation) body;
-        return "(" + unparse(operation.left().query()) + ") "
-                + operation.kind().operator() + (operation.kind().isAll() ? " ALL (" : " (")
-                + unparse(operation.right().query()) + ")";
+        return switch (body) {
+            case Query.Block block -> block(block);
+            case Query.Values values ->
+                "VALUES "
+                        + Unparser.list(
+                                values.rows(),
+                                row -> "(" + Unparser.list(row, ExprUnparser::unparse) + ")");
+            case Query.SetOperation operation ->
+                "(" + unparse(operation.left().query()) + ") "
+                        + operation.kind().operator() + (operation.kind().isAll() ? " ALL (" : " (")
+                        + unparse(operation.right().query()) + ")";
+        };
     }
 
     private static String block(Query.Block block) {
@@ -82,34 +80,30 @@ final class QueryUnparser {
     }
 
     static String item(Item item) {
-        if (item instanceof Query.Star star) {
-            return star.table().map(table -> Unparser.name(table) + ".*").orElse("*");
-        }
-        Query.Value value = (Query.Value) item;
-        return ExprUnparser.unparse(value.expr())
-                + value.alias().map(alias -> " AS " + Unparser.name(alias)).orElse("");
+        return switch (item) {
+            case Query.Star star ->
+                star.table().map(table -> Unparser.name(table) + ".*").orElse("*");
+            case Query.Value value ->
+                ExprUnparser.unparse(value.expr())
+                        + value.alias()
+                                .map(alias -> " AS " + Unparser.name(alias))
+                                .orElse("");
+        };
     }
 
     static String source(Source source) {
-        if (source instanceof Query.Table table) {
-            return Unparser.table(table.name()) + alias(table.alias());
-        }
-        if (source instanceof Query.Derived derived) {
-            return (derived.isLateral() ? "LATERAL (" : "(") + unparse(derived.query()) + ")"
-                    + alias(derived.alias());
-        }
-        if (source instanceof Query.Shown shown) {
-            return shown.text() + alias(shown.alias());
-        }
-        if (source instanceof Query.Function function) {
-            return ExprUnparser.unparse(function.call())
-                    + (function.hasOrdinality() ? " WITH ORDINALITY" : "")
-                    + alias(function.alias());
-        }
-        if (source instanceof Query.Join join) {
-            return join(join);
-        }
-        throw InvariantViolation.noCase(source);
+        return switch (source) {
+            case Query.Table table -> Unparser.table(table.name()) + alias(table.alias());
+            case Query.Derived derived ->
+                (derived.isLateral() ? "LATERAL (" : "(") + unparse(derived.query()) + ")"
+                        + alias(derived.alias());
+            case Query.Shown shown -> shown.text() + alias(shown.alias());
+            case Query.Function function ->
+                ExprUnparser.unparse(function.call())
+                        + (function.hasOrdinality() ? " WITH ORDINALITY" : "")
+                        + alias(function.alias());
+            case Query.Join join -> join(join);
+        };
     }
 
     private static String join(Query.Join join) {

@@ -1,6 +1,5 @@
 package io.biplane.sql.parse;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.Statement;
@@ -18,58 +17,43 @@ final class RangeUnparser {
     private RangeUnparser() {}
 
     static String unparse(RangeStatement statement) {
-        if (statement instanceof RangeStatement.Show show) {
-            return "SHOW RANGES FROM " + target(show.target())
-                    + (show.hasDetails() ? " WITH DETAILS" : "");
-        }
-        if (statement instanceof RangeStatement.Split split) {
-            return alter("SPLIT", split.points());
-        }
-        if (statement instanceof RangeStatement.Unsplit unsplit) {
-            return alter("UNSPLIT", unsplit.points());
-        }
-        if (statement instanceof RangeStatement.UnsplitAll all) {
-            return "ALTER " + target(all.relation()) + " UNSPLIT ALL";
-        }
-        if (statement instanceof RangeStatement.Scatter scatter) {
-            return "ALTER " + target(scatter.relation()) + " SCATTER";
-        }
-        if (statement instanceof RangeStatement.Relocate move) {
-            return "ALTER RANGE " + move.range() + " RELOCATE "
-                    + move.from().map(from -> "VOTERS FROM " + from).orElse("LEASE") + " TO "
-                    + move.to();
-        }
-        if (statement instanceof FingerprintStatement.FromTable show) {
-            return show.tag() + " FROM " + target(show.table());
-        }
-        if (statement instanceof FingerprintStatement.FromVirtualCluster show) {
-            return show.tag() + " FROM VIRTUAL CLUSTER " + show.text(Unparser.QUOTING)
-                    + Unparser.clause(" WITH START TIMESTAMP = ", show.start());
-        }
-        if (statement instanceof ZoneStatement zone) {
-            return zone(zone);
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case RangeStatement.Show(RangeStatement.Target target, boolean hasDetails) ->
+                "SHOW RANGES FROM " + target(target) + (hasDetails ? " WITH DETAILS" : "");
+            case RangeStatement.Split(Statement.SplitPoints points) -> alter("SPLIT", points);
+            case RangeStatement.Unsplit(Statement.SplitPoints points) -> alter("UNSPLIT", points);
+            case RangeStatement.UnsplitAll(RangeStatement.Relation relation) ->
+                "ALTER " + target(relation) + " UNSPLIT ALL";
+            case RangeStatement.Scatter(RangeStatement.Relation relation) ->
+                "ALTER " + target(relation) + " SCATTER";
+            case RangeStatement.Relocate move ->
+                "ALTER RANGE " + move.range() + " RELOCATE "
+                        + move.from().map(from -> "VOTERS FROM " + from).orElse("LEASE") + " TO "
+                        + move.to();
+            case FingerprintStatement.FromTable show ->
+                show.tag() + " FROM " + target(show.table());
+            case FingerprintStatement.FromVirtualCluster show ->
+                show.tag() + " FROM VIRTUAL CLUSTER " + show.text(Unparser.QUOTING)
+                        + Unparser.clause(" WITH START TIMESTAMP = ", show.start());
+            case ZoneStatement zone -> zone(zone);
+        };
     }
 
     private static String zone(ZoneStatement statement) {
-        if (statement instanceof ZoneStatement.ShowAll) {
-            return "SHOW ALL ZONE CONFIGURATIONS";
-        }
-        if (statement instanceof ZoneStatement.ShowOne one) {
-            return "SHOW ZONE CONFIGURATION FROM " + zoneTarget(one.target());
-        }
-        if (statement instanceof ZoneStatement.Discard discard) {
-            return "ALTER " + zoneTarget(discard.target()) + " CONFIGURE ZONE DISCARD";
-        }
-        if (statement instanceof ZoneStatement.Configure configure) {
-            String assignments = configure.assignments().stream()
-                    .map(RangeUnparser::assignment)
-                    .collect(Collectors.joining(", "));
-            return "ALTER " + zoneTarget(configure.target()) + " CONFIGURE ZONE USING "
-                    + (assignments.isEmpty() ? "DEFAULT" : assignments);
-        }
-        throw InvariantViolation.noCase(statement);
+        return switch (statement) {
+            case ZoneStatement.ShowAll _ -> "SHOW ALL ZONE CONFIGURATIONS";
+            case ZoneStatement.ShowOne(Optional<RangeStatement.Target> target) ->
+                "SHOW ZONE CONFIGURATION FROM " + zoneTarget(target);
+            case ZoneStatement.Discard(Optional<RangeStatement.Target> target) ->
+                "ALTER " + zoneTarget(target) + " CONFIGURE ZONE DISCARD";
+            case ZoneStatement.Configure configure -> {
+                String assignments = configure.assignments().stream()
+                        .map(RangeUnparser::assignment)
+                        .collect(Collectors.joining(", "));
+                yield "ALTER " + zoneTarget(configure.target()) + " CONFIGURE ZONE USING "
+                        + (assignments.isEmpty() ? "DEFAULT" : assignments);
+            }
+        };
     }
 
     private static String assignment(ZoneStatement.Assignment assignment) {
@@ -93,17 +77,19 @@ final class RangeUnparser {
     }
 
     static String target(RangeStatement.Target target) {
-        if (target instanceof RangeStatement.OfTable table) {
-            return "TABLE " + Unparser.table(table.name());
-        }
-        if (target instanceof RangeStatement.OfIndex index) {
-            return "INDEX "
-                    + index.table().map(table -> Unparser.table(table) + "@").orElse("")
-                    + Unparser.name(index.index().text());
-        }
-        return ((RangeStatement.OfDatabase) target)
-                .name()
-                .map(name -> "DATABASE " + Unparser.name(name.text()))
-                .orElse("CURRENT_CATALOG");
+        return switch (target) {
+            case RangeStatement.OfTable table -> "TABLE " + Unparser.table(table.name());
+            case RangeStatement.OfIndex index ->
+                "INDEX "
+                        + index.table()
+                                .map(table -> Unparser.table(table) + "@")
+                                .orElse("")
+                        + Unparser.name(index.index().text());
+            case RangeStatement.OfDatabase database ->
+                (database)
+                        .name()
+                        .map(name -> "DATABASE " + Unparser.name(name.text()))
+                        .orElse("CURRENT_CATALOG");
+        };
     }
 }

@@ -1,6 +1,5 @@
 package io.biplane.sql.parse;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.ReplicationStatement;
@@ -17,44 +16,33 @@ final class ReplicationUnparser {
 
     static String unparse(ReplicationStatement statement) {
         String target = statement.targetText(Unparser.QUOTING);
-        if (statement instanceof ReplicationStatement.Create create) {
-            return Unparser.unparse(new ControlStatement.CreateVirtualCluster(
-                            create.isIfNotExists(), create.name(), create.like()))
-                    + " FROM " + source(create.source(), create.options());
-        }
-        if (statement instanceof ReplicationStatement.Show show) {
-            return "SHOW VIRTUAL CLUSTER " + target + " WITH "
-                    + (show.hasStatus() ? "REPLICATION STATUS" : "")
-                    + (show.hasStatus() && show.hasPriorDetails() ? ", " : "")
-                    + (show.hasPriorDetails() ? "PRIOR REPLICATION DETAILS" : "");
-        }
-        return "ALTER VIRTUAL CLUSTER " + target + " " + action(statement);
-    }
+        String alter = "ALTER VIRTUAL CLUSTER " + target + " ";
+        return switch (statement) {
+            case ReplicationStatement.Create create ->
+                Unparser.unparse(new ControlStatement.CreateVirtualCluster(
+                                create.isIfNotExists(), create.name(), create.like()))
+                        + " FROM " + source(create.source(), create.options());
+            case ReplicationStatement.Show show ->
+                "SHOW VIRTUAL CLUSTER " + target + " WITH "
+                        + (show.hasStatus() ? "REPLICATION STATUS" : "")
+                        + (show.hasStatus() && show.hasPriorDetails() ? ", " : "")
+                        + (show.hasPriorDetails() ? "PRIOR REPLICATION DETAILS" : "");
 
-    private static String action(ReplicationStatement statement) {
-        if (statement instanceof ReplicationStatement.Start start) {
-            return "START " + source(start.source(), start.options());
-        }
-        if (statement instanceof ReplicationStatement.Complete complete) {
-            return "COMPLETE REPLICATION TO "
-                    + complete.time()
-                            .map(time -> "SYSTEM TIME " + Unparser.unparse(time))
-                            .orElse("LATEST");
-        }
-        if (statement instanceof ReplicationStatement.Pause) {
-            return "PAUSE REPLICATION";
-        }
-        if (statement instanceof ReplicationStatement.Resume) {
-            return "RESUME REPLICATION";
-        }
-        if (statement instanceof ReplicationStatement.SetOptions set) {
-            return "SET REPLICATION " + options(set.options());
-        }
-        if (statement instanceof ReplicationStatement.SetSource set) {
-            return "SET REPLICATION "
-                    + option(ReplicationBuilder.SOURCE_WINDOW, set.expirationWindow());
-        }
-        throw InvariantViolation.noCase(statement);
+            case ReplicationStatement.Start start ->
+                alter + "START " + source(start.source(), start.options());
+            case ReplicationStatement.Complete complete ->
+                alter + "COMPLETE REPLICATION TO "
+                        + complete.time()
+                                .map(time -> "SYSTEM TIME " + Unparser.unparse(time))
+                                .orElse("LATEST");
+            case ReplicationStatement.Pause _ -> alter + "PAUSE REPLICATION";
+            case ReplicationStatement.Resume _ -> alter + "RESUME REPLICATION";
+            case ReplicationStatement.SetOptions set ->
+                alter + "SET REPLICATION " + options(set.options());
+            case ReplicationStatement.SetSource set ->
+                alter + "SET REPLICATION "
+                        + option(ReplicationBuilder.SOURCE_WINDOW, set.expirationWindow());
+        };
     }
 
     private static String source(

@@ -77,12 +77,13 @@ final class StatusSyntax {
     }
 
     static String unparse(StatusStatement statement) {
-        if (statement instanceof StatusStatement.Cancel cancel) {
-            return cancel.tag()
-                    + (cancel.isIfExists() ? " IF EXISTS " : " ")
-                    + QueryUnparser.unparse(cancel.ids());
-        }
-        StatusStatement.AlterNodes alter = (StatusStatement.AlterNodes) statement;
-        return "ALTER NODE " + Unparser.list(alter.nodes(), String::valueOf) + " " + alter.tag();
+        return switch (statement) {
+            case StatusStatement.Cancel cancel ->
+                cancel.tag()
+                        + (cancel.isIfExists() ? " IF EXISTS " : " ")
+                        + QueryUnparser.unparse(cancel.ids());
+            case StatusStatement.AlterNodes alter ->
+                "ALTER NODE " + Unparser.list(alter.nodes(), String::valueOf) + " " + alter.tag();
+        };
     }
 }

@@ -33,21 +33,19 @@ final class TableUnparser {
     }
 
     private static String body(ConstraintDefinition constraint) {
-        if (constraint instanceof ConstraintDefinition.PrimaryKey key) {
-            return "PRIMARY KEY " + Unparser.names(key.columns());
-        }
-        if (constraint instanceof ConstraintDefinition.Unique unique) {
-            return "UNIQUE" + Unparser.columns(unique.index());
-        }
-        if (constraint instanceof ConstraintDefinition.Check check) {
-            return "CHECK (" + ExprUnparser.unparse(check.condition()) + ")";
-        }
-        ConstraintDefinition.ForeignKey key = (ConstraintDefinition.ForeignKey) constraint;
-        return "FOREIGN KEY " + Unparser.names(key.columns())
-                + " REFERENCES " + Unparser.table(key.table())
-                + (key.referenced().isEmpty() ? "" : " " + Unparser.names(key.referenced()))
-                + (key.isMatchFull() ? " MATCH FULL" : "")
-                + " ON DELETE " + key.onDelete().text()
-                + " ON UPDATE " + key.onUpdate().text();
+        return switch (constraint) {
+            case ConstraintDefinition.PrimaryKey key ->
+                "PRIMARY KEY " + Unparser.names(key.columns());
+            case ConstraintDefinition.Unique unique -> "UNIQUE" + Unparser.columns(unique.index());
+            case ConstraintDefinition.Check check ->
+                "CHECK (" + ExprUnparser.unparse(check.condition()) + ")";
+            case ConstraintDefinition.ForeignKey key ->
+                "FOREIGN KEY " + Unparser.names(key.columns())
+                        + " REFERENCES " + Unparser.table(key.table())
+                        + (key.referenced().isEmpty() ? "" : " " + Unparser.names(key.referenced()))
+                        + (key.isMatchFull() ? " MATCH FULL" : "")
+                        + " ON DELETE " + key.onDelete().text()
+                        + " ON UPDATE " + key.onUpdate().text();
+        };
     }
 }

@@ -48,49 +48,25 @@ public final class Unparser {
 
     /** Text that parses to {@code statement} again, positions aside. */
     public static String unparse(Statement statement) {
-        if (statement instanceof Statement.Select select) {
-            return QueryUnparser.unparse(select);
-        }
-        if (statement instanceof Statement.Insert insert) {
-            return ChangeUnparser.insert(insert);
-        }
-        if (statement instanceof Statement.Update update) {
-            return ChangeUnparser.update(update);
-        }
-        if (statement instanceof Statement.Delete delete) {
-            return ChangeUnparser.delete(delete);
-        }
-        if (statement instanceof Statement.WithChanges with) {
-            return ChangeUnparser.with(with);
-        }
-        if (statement instanceof Statement.Schema schema) {
-            return schema(schema);
-        }
-        if (statement instanceof Statement.Session session) {
-            return session(session);
-        }
-        if (statement instanceof BackupStatement backup) {
-            return BackupUnparser.unparse(backup);
-        }
-        if (statement instanceof CreateSchedule create) {
-            return ScheduleSyntax.unparse(create);
-        }
-        if (statement instanceof StatusStatement status) {
-            return StatusSyntax.unparse(status);
-        }
-        if (statement instanceof JobStatement jobs) {
-            return jobs.tag() + " " + QueryUnparser.unparse(jobs.ids());
-        }
-        if (statement instanceof ConnectionStatement connection) {
-            return ConnectionSyntax.unparse(connection);
-        }
-        if (statement instanceof ReplicationStatement replication) {
-            return ReplicationUnparser.unparse(replication);
-        }
-        if (statement instanceof RangeStatement ranges) {
-            return RangeUnparser.unparse(ranges);
-        }
-        return ((ControlStatement) statement).text(QUOTING);
+        return switch (statement) {
+            case Statement.Select select -> QueryUnparser.unparse(select);
+            case Statement.Insert insert -> ChangeUnparser.insert(insert);
+            case Statement.Update update -> ChangeUnparser.update(update);
+            case Statement.Delete delete -> ChangeUnparser.delete(delete);
+            case Statement.WithChanges with -> ChangeUnparser.with(with);
+            case Statement.Schema schema -> schema(schema);
+            case Statement.Session session -> session(session);
+            case BackupStatement backup -> BackupUnparser.unparse(backup);
+            case CreateSchedule create -> ScheduleSyntax.unparse(create);
+            case StatusStatement status -> StatusSyntax.unparse(status);
+            case JobStatement jobs -> jobs.tag() + " " + QueryUnparser.unparse(jobs.ids());
+            case ConnectionStatement connection -> ConnectionSyntax.unparse(connection);
+            case ReplicationStatement replication -> ReplicationUnparser.unparse(replication);
+            case RangeStatement ranges -> RangeUnparser.unparse(ranges);
+            case ControlStatement control -> control.text(QUOTING);
+            case Statement.SplitPoints _ ->
+                throw new InvariantViolation("split points are only a part of a statement");
+        };
     }
 
     /** Text of an expression; see {@link ExprUnparser}. */
@@ -99,62 +75,47 @@ public final class Unparser {
     }
 
     private static String schema(Statement.Schema schema) {
-        if (schema instanceof ObjectStatement object) {
-            return ObjectUnparser.unparse(object);
-        }
-        if (schema instanceof PrivilegeStatement privileges) {
-            return GrantSyntax.unparse(privileges);
-        }
-        if (schema instanceof Statement.CreateTable create) {
-            List<String> elements = new ArrayList<>();
-            create.columns().forEach(column -> elements.add(TableUnparser.column(column)));
-            create.constraints().forEach(one -> elements.add(TableUnparser.constraint(one)));
-            create.indexes()
-                    .forEach(index -> elements.add(
-                            (index.isUnique() ? "UNIQUE INDEX" : "INDEX") + index(index)));
-            return "CREATE TABLE " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
-                    + table(create.name()) + " (" + String.join(", ", elements) + ")"
-                    + (create.ignored().isEmpty() ? "" : " WITH " + names(create.ignored()));
-        }
-        if (schema instanceof Statement.CreateIndex create) {
-            Statement.IndexDefinition index = create.index();
-            return (index.isUnique() ? "CREATE UNIQUE INDEX" : "CREATE INDEX")
-                    + (create.isIfNotExists() ? " IF NOT EXISTS" : "")
-                    + index.name().map(name -> " " + name(name.text())).orElse("")
-                    + " ON " + table(create.table()) + columns(index);
-        }
-        if (schema instanceof TableChange change) {
-            return AlterSyntax.unparse(change);
-        }
-        if (schema instanceof Statement.DropTable drop) {
-            return "DROP TABLE " + (drop.isIfExists() ? "IF EXISTS " : "")
-                    + list(drop.names(), Unparser::table) + (drop.isCascade() ? " CASCADE" : "");
-        }
-        if (schema instanceof Statement.ShowCreateTable show) {
-            return "SHOW CREATE TABLE " + table(show.name());
-        }
-        if (schema instanceof Statement.ShowConstraints show) {
-            return "SHOW CONSTRAINTS FROM " + table(show.name());
-        }
-        if (schema instanceof Statement.ShowColumns show) {
-            return "SHOW COLUMNS FROM " + table(show.name());
-        }
-        if (schema instanceof Statement.CreateDatabase create) {
-            return "CREATE DATABASE " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
-                    + name(create.name().text());
-        }
-        if (schema instanceof Statement.DropDatabase drop) {
-            return "DROP DATABASE " + (drop.isIfExists() ? "IF EXISTS " : "")
-                    + name(drop.name().text())
-                    + (drop.behavior() == Statement.DropBehavior.DEFAULT
-                            ? ""
-                            : " " + drop.behavior());
-        }
-        if (schema instanceof Statement.ShowTables show) {
-            return "SHOW TABLES"
-                    + show.from().map(from -> " FROM " + table(from)).orElse("");
-        }
-        return "SHOW DATABASES";
+        return switch (schema) {
+            case ObjectStatement object -> ObjectUnparser.unparse(object);
+            case PrivilegeStatement privileges -> GrantSyntax.unparse(privileges);
+            case Statement.CreateTable create -> {
+                List<String> elements = new ArrayList<>();
+                create.columns().forEach(column -> elements.add(TableUnparser.column(column)));
+                create.constraints().forEach(one -> elements.add(TableUnparser.constraint(one)));
+                create.indexes()
+                        .forEach(index -> elements.add(
+                                (index.isUnique() ? "UNIQUE INDEX" : "INDEX") + index(index)));
+                yield "CREATE TABLE " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
+                        + table(create.name()) + " (" + String.join(", ", elements) + ")"
+                        + (create.ignored().isEmpty() ? "" : " WITH " + names(create.ignored()));
+            }
+            case Statement.CreateIndex create -> {
+                Statement.IndexDefinition index = create.index();
+                yield (index.isUnique() ? "CREATE UNIQUE INDEX" : "CREATE INDEX")
+                        + (create.isIfNotExists() ? " IF NOT EXISTS" : "")
+                        + index.name().map(name -> " " + name(name.text())).orElse("")
+                        + " ON " + table(create.table()) + columns(index);
+            }
+            case TableChange change -> AlterSyntax.unparse(change);
+            case Statement.DropTable drop ->
+                "DROP TABLE " + (drop.isIfExists() ? "IF EXISTS " : "")
+                        + list(drop.names(), Unparser::table)
+                        + (drop.isCascade() ? " CASCADE" : "");
+            case Statement.ShowCreateTable(TableName name) -> "SHOW CREATE TABLE " + table(name);
+            case Statement.ShowConstraints show -> "SHOW CONSTRAINTS FROM " + table(show.name());
+            case Statement.ShowColumns(TableName name) -> "SHOW COLUMNS FROM " + table(name);
+            case Statement.CreateDatabase(boolean isIfNotExists, Name name) ->
+                "CREATE DATABASE " + (isIfNotExists ? "IF NOT EXISTS " : "") + name(name.text());
+            case Statement.DropDatabase drop ->
+                "DROP DATABASE " + (drop.isIfExists() ? "IF EXISTS " : "")
+                        + name(drop.name().text())
+                        + (drop.behavior() == Statement.DropBehavior.DEFAULT
+                                ? ""
+                                : " " + drop.behavior());
+            case Statement.ShowTables show ->
+                "SHOW TABLES" + show.from().map(from -> " FROM " + table(from)).orElse("");
+            case Statement.ShowDatabases _ -> "SHOW DATABASES";
+        };
     }
 
     private static String index(Statement.IndexDefinition index) {
@@ -173,73 +134,54 @@ public final class Unparser {
     }
 
     private static String session(Statement.Session session) {
-        if (session instanceof Statement.Begin begin) {
-            return "BEGIN" + TransactionSyntax.unparse(begin.modes());
-        }
-        if (session instanceof Statement.Savepoint savepoint) {
-            return savepoint.action().text() + " " + name(savepoint.name().text());
-        }
-        if (session instanceof Statement.Commit) {
-            return "COMMIT";
-        }
-        if (session instanceof Statement.Rollback) {
-            return "ROLLBACK";
-        }
-        if (session instanceof Statement.SetVariable set) {
-            String variable = dotted(set.variable().text());
-            String value = set.value().map(ExprUnparser::quoted).orElse("DEFAULT");
-            return set.value().isEmpty() && !set.isLocal()
-                    ? "RESET " + variable
-                    : "SET " + (set.isLocal() ? "LOCAL " : "") + variable + " = " + value;
-        }
-        if (session instanceof Statement.ResetAll) {
-            return "RESET ALL";
-        }
-        if (session instanceof Statement.SetTransaction set) {
-            return (set.isForSession()
-                            ? "SET SESSION CHARACTERISTICS AS TRANSACTION"
-                            : "SET TRANSACTION")
-                    + TransactionSyntax.unparse(set.modes());
-        }
-        if (session instanceof Statement.ShowVariable show) {
-            return "SHOW " + show.variable().map(name -> dotted(name.text())).orElse("ALL");
-        }
-        if (session instanceof Statement.Prepare prepare) {
-            String types = prepare.types().isEmpty()
-                    ? ""
-                    : " (" + list(prepare.types(), ExprUnparser::type) + ")";
-            return "PREPARE " + name(prepare.name().text()) + types + " AS "
-                    + unparse(prepare.statement());
-        }
-        if (session instanceof Statement.Execute execute) {
-            String arguments = execute.arguments().isEmpty()
-                    ? ""
-                    : " (" + list(execute.arguments(), ExprUnparser::unparse) + ")";
-            return "EXECUTE " + name(execute.name().text()) + arguments;
-        }
-        if (session instanceof Statement.Deallocate deallocate) {
-            return "DEALLOCATE "
-                    + deallocate.name().map(name -> name(name.text())).orElse("ALL");
-        }
-        if (session instanceof Statement.OnCursor cursor) {
-            return CursorSyntax.unparse(cursor);
-        }
-        if (session instanceof Statement.PoolReset reset) {
-            return reset.text();
-        }
-        if (session instanceof Statement.Maintenance maintenance) {
-            return maintenance.name();
-        }
-        if (session instanceof Statement.Discard discard) {
-            return "DISCARD " + discard;
-        }
-        if (session instanceof Statement.Explain explain) {
-            String options =
-                    explain.options().stream().map(Enum::name).collect(Collectors.joining(", "));
-            return "EXPLAIN " + (options.isEmpty() ? "" : "(" + options + ") ")
-                    + unparse(explain.statement());
-        }
-        throw InvariantViolation.noCase(session);
+        return switch (session) {
+            case Statement.Begin begin -> "BEGIN" + TransactionSyntax.unparse(begin.modes());
+            case Statement.Savepoint(Statement.SavepointAction action, Name name) ->
+                action.text() + " " + name(name.text());
+            case Statement.Commit _ -> "COMMIT";
+            case Statement.Rollback _ -> "ROLLBACK";
+            case Statement.SetVariable set -> {
+                String variable = dotted(set.variable().text());
+                String value = set.value().map(ExprUnparser::quoted).orElse("DEFAULT");
+                yield set.value().isEmpty() && !set.isLocal()
+                        ? "RESET " + variable
+                        : "SET " + (set.isLocal() ? "LOCAL " : "") + variable + " = " + value;
+            }
+            case Statement.ResetAll _ -> "RESET ALL";
+            case Statement.SetTransaction set ->
+                (set.isForSession()
+                                ? "SET SESSION CHARACTERISTICS AS TRANSACTION"
+                                : "SET TRANSACTION")
+                        + TransactionSyntax.unparse(set.modes());
+            case Statement.ShowVariable(Optional<Name> variable) ->
+                "SHOW " + variable.map(name -> dotted(name.text())).orElse("ALL");
+            case Statement.Prepare prepare -> {
+                String types = prepare.types().isEmpty()
+                        ? ""
+                        : " (" + list(prepare.types(), ExprUnparser::type) + ")";
+                yield "PREPARE " + name(prepare.name().text()) + types + " AS "
+                        + unparse(prepare.statement());
+            }
+            case Statement.Execute execute -> {
+                String arguments = execute.arguments().isEmpty()
+                        ? ""
+                        : " (" + list(execute.arguments(), ExprUnparser::unparse) + ")";
+                yield "EXECUTE " + name(execute.name().text()) + arguments;
+            }
+            case Statement.Deallocate deallocate ->
+                "DEALLOCATE " + deallocate.name().map(name -> name(name.text())).orElse("ALL");
+            case Statement.OnCursor cursor -> CursorSyntax.unparse(cursor);
+            case Statement.PoolReset reset -> reset.text();
+            case Statement.Maintenance maintenance -> maintenance.name();
+            case Statement.Discard discard -> "DISCARD " + discard;
+            case Statement.Explain explain -> {
+                String options = explain.options().stream()
+                        .map(Enum::name)
+                        .collect(Collectors.joining(", "));
+                yield "EXPLAIN " + (options.isEmpty() ? "" : "(" + options + ") ")
+                        + unparse(explain.statement());
+            }
+        };
     }
 
     static String dotted(String path) {

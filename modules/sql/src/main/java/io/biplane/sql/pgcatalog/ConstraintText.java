@@ -26,9 +26,11 @@ public final class ConstraintText {
             TableDescriptor table,
             Constraint constraint,
             UnaryOperator<String> quoted) {
-        return (constraint instanceof Constraint.ForeignKey key
-                        ? foreignKey(Reference.of(catalog, table, key), quoted)
-                        : "CHECK (" + ((Constraint.Check) constraint).sql() + ")")
+        return (switch (constraint) {
+                    case Constraint.ForeignKey key ->
+                        foreignKey(Reference.of(catalog, table, key), quoted);
+                    case Constraint.Check check -> "CHECK (" + check.sql() + ")";
+                })
                 + (constraint.isValidated() ? "" : " NOT VALID");
     }
 

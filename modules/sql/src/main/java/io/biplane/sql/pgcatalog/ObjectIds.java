@@ -34,11 +34,6 @@ public final class ObjectIds {
 
     private ObjectIds() {}
 
-    /** The inverse of {@link #table}. */
-    static long tableId(long oid) {
-        return oid - FIRST_TABLE;
-    }
-
     /** A user's table by its descriptor's id. */
     public static long table(long tableId) {
         return FIRST_TABLE + tableId;

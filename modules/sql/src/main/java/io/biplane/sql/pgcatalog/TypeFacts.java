@@ -3,7 +3,6 @@ package io.biplane.sql.pgcatalog;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.enums.EnumType;
-import io.biplane.sql.types.registry.Types;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -64,10 +63,6 @@ final class TypeFacts {
 
     long oid() {
         return number(0);
-    }
-
-    Kind kind() {
-        return Types.withOid((int) oid()).orElseThrow();
     }
 
     String name() {

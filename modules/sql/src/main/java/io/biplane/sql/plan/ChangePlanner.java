@@ -46,29 +46,32 @@ record ChangePlanner(
         List<Scalar> returning =
                 change.returning().columns().stream().map(counted).toList();
         PhysicalPlan.Rules rules = rules(change.constraints());
-        if (change instanceof BoundStatement.Insert insert) {
-            return new PhysicalPlan.Insert(
-                    target,
-                    planner.apply(rewriter.rewrite(insert.source())),
-                    insert.onConflict(),
-                    insert.arbiters(),
-                    insert.given(),
-                    insert.update().map(update -> {
-                        BoundStatement.Assigned assigned = rewriter.rewrite(update.assigned());
-                        return new PhysicalPlan.ConflictUpdate(
-                                update.id(), planner.apply(assigned.source()), sets(assigned));
-                    }),
-                    returning,
-                    rules);
-        }
-        if (change instanceof BoundStatement.Update update) {
-            BoundStatement.Assigned assigned = rewriter.rewrite(update.assigned());
-            return new PhysicalPlan.Update(
-                    target, planner.apply(assigned.source()), sets(assigned), returning, rules);
-        }
-        Rel source = ((BoundStatement.Delete) change).source();
-        return new PhysicalPlan.Delete(
-                target, planner.apply(rewriter.rewrite(source)), returning, rules);
+        return switch (change) {
+            case BoundStatement.Insert insert ->
+                new PhysicalPlan.Insert(
+                        target,
+                        planner.apply(rewriter.rewrite(insert.source())),
+                        insert.onConflict(),
+                        insert.arbiters(),
+                        insert.given(),
+                        insert.update().map(update -> {
+                            BoundStatement.Assigned assigned = rewriter.rewrite(update.assigned());
+                            return new PhysicalPlan.ConflictUpdate(
+                                    update.id(), planner.apply(assigned.source()), sets(assigned));
+                        }),
+                        returning,
+                        rules);
+            case BoundStatement.Update update -> {
+                BoundStatement.Assigned assigned = rewriter.rewrite(update.assigned());
+                yield new PhysicalPlan.Update(
+                        target, planner.apply(assigned.source()), sets(assigned), returning, rules);
+            }
+            case BoundStatement.Delete delete -> {
+                Rel source = delete.source();
+                yield new PhysicalPlan.Delete(
+                        target, planner.apply(rewriter.rewrite(source)), returning, rules);
+            }
+        };
     }
 
     private List<PhysicalPlan.Set> sets(BoundStatement.Assigned assigned) {

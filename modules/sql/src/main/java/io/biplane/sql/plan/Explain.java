@@ -1,6 +1,5 @@
 package io.biplane.sql.plan;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.relation.Rel.SortKey;
 import io.biplane.sql.scalar.Scalar;
@@ -69,46 +68,52 @@ public final class Explain {
     }
 
     private void action(PhysicalPlan.Action action, int depth) {
-        if (action instanceof PhysicalPlan.Read read) {
-            if (read.point().isPresent() && notes.isEmpty()) {
-                PhysicalPlan.PointGet point = read.point().get();
-                add(depth, "point get");
-                add(depth + 1, "columns: " + list(point.columns()));
-                scanAttributes(point.scan(), depth + 1);
-            } else {
-                node(read.root(), depth);
+        switch (action) {
+            case PhysicalPlan.Read read -> {
+                if (read.point().isPresent() && notes.isEmpty()) {
+                    PhysicalPlan.PointGet point = read.point().get();
+                    add(depth, "point get");
+                    add(depth + 1, "columns: " + list(point.columns()));
+                    scanAttributes(point.scan(), depth + 1);
+                } else {
+                    node(read.root(), depth);
+                }
             }
-        } else if (action instanceof PhysicalPlan.With with) {
-            for (PhysicalPlan.Step step : with.steps()) {
-                add(depth, "with " + step.id());
-                action(step.action(), depth + 1);
+            case PhysicalPlan.With with -> {
+                for (PhysicalPlan.Step step : with.steps()) {
+                    add(depth, "with " + step.id());
+                    action(step.action(), depth + 1);
+                }
+                action(with.body(), depth);
             }
-            action(with.body(), depth);
-        } else {
-            change((PhysicalPlan.Change) action, depth);
+            case PhysicalPlan.Change change -> change(change, depth);
         }
     }
 
     private void change(PhysicalPlan.Change change, int depth) {
         TableDescriptor table = change.table().descriptor();
         Optional<PhysicalPlan.ConflictUpdate> conflict = Optional.empty();
-        if (change instanceof PhysicalPlan.Insert insert) {
-            String kind = switch (insert.onConflict()) {
-                case FAIL -> "insert";
-                case DO_NOTHING -> "insert, skip existing";
-                case OVERWRITE -> insert.isWhole() ? "upsert, blind" : "upsert, read first";
-                case UPDATE -> "insert, update existing";
-            };
-            add(depth, kind);
-            add(depth + 1, "into: " + table.name());
-            conflict = insert.update();
-        } else if (change instanceof PhysicalPlan.Update update) {
-            add(depth, "update");
-            add(depth + 1, "table: " + table.name());
-            sets(table, update.sets(), depth + 1);
-        } else {
-            add(depth, "delete");
-            add(depth + 1, "from: " + table.name());
+        switch (change) {
+            case PhysicalPlan.Insert insert -> {
+                String kind = switch (insert.onConflict()) {
+                    case FAIL -> "insert";
+                    case DO_NOTHING -> "insert, skip existing";
+                    case OVERWRITE -> insert.isWhole() ? "upsert, blind" : "upsert, read first";
+                    case UPDATE -> "insert, update existing";
+                };
+                add(depth, kind);
+                add(depth + 1, "into: " + table.name());
+                conflict = insert.update();
+            }
+            case PhysicalPlan.Update update -> {
+                add(depth, "update");
+                add(depth + 1, "table: " + table.name());
+                sets(table, update.sets(), depth + 1);
+            }
+            case PhysicalPlan.Delete _ -> {
+                add(depth, "delete");
+                add(depth + 1, "from: " + table.name());
+            }
         }
         conflict.ifPresent(update -> sets(table, update.sets(), depth + 1));
         change.rules().checks().forEach(check -> add(depth + 1, "check: " + check.name()));
@@ -149,101 +154,110 @@ public final class Explain {
     }
 
     private void plain(PlanNode node, int depth) {
-        if (node instanceof PlanNode.Scan scan) {
-            boolean isPoints = scan.constraint().isPoints(scan.index().keyLength());
-            add(depth, isPoints ? "get" : scan.isReverse() ? "reverse scan" : "scan");
-            scanAttributes(scan, depth + 1);
-        } else if (node instanceof PlanNode.Values values) {
-            add(depth, "values");
-            add(depth + 1, "rows: " + values.rows().size());
-        } else if (node instanceof PlanNode.Filter filter) {
-            add(depth, "filter");
-            add(depth + 1, "condition: " + Scalars.text(filter.condition()));
-            node(filter.input(), depth + 1);
-        } else if (node instanceof PlanNode.Project project) {
-            add(depth, "render");
-            add(depth + 1, "columns: " + list(project.columns()));
-            node(project.input(), depth + 1);
-        } else if (node instanceof PlanNode.Group group) {
-            group(group, depth);
-        } else if (node instanceof PlanNode.Distinct distinct) {
-            add(depth, "distinct");
-            node(distinct.input(), depth + 1);
-        } else if (node instanceof PlanNode.Sort sort) {
-            sort(sort, depth);
-        } else if (node instanceof PlanNode.Take take) {
-            add(depth, "limit");
-            limit(take.limit(), depth + 1);
-            node(take.input(), depth + 1);
-        } else if (node instanceof PlanNode.Join join) {
-            join(join, depth);
-        } else {
-            nested(node, depth);
-        }
-    }
+        switch (node) {
+            case PlanNode.Scan scan -> {
+                boolean isPoints = scan.constraint().isPoints(scan.index().keyLength());
+                add(depth, isPoints ? "get" : scan.isReverse() ? "reverse scan" : "scan");
+                scanAttributes(scan, depth + 1);
+            }
+            case PlanNode.Values values -> {
+                add(depth, "values");
+                add(depth + 1, "rows: " + values.rows().size());
+            }
+            case PlanNode.Filter filter -> {
+                add(depth, "filter");
+                add(depth + 1, "condition: " + Scalars.text(filter.condition()));
+                node(filter.input(), depth + 1);
+            }
+            case PlanNode.Project project -> {
+                add(depth, "render");
+                add(depth + 1, "columns: " + list(project.columns()));
+                node(project.input(), depth + 1);
+            }
+            case PlanNode.Group group -> group(group, depth);
+            case PlanNode.Distinct distinct -> {
+                add(depth, "distinct");
+                node(distinct.input(), depth + 1);
+            }
+            case PlanNode.Sort sort -> sort(sort, depth);
+            case PlanNode.Take take -> {
+                add(depth, "limit");
+                limit(take.limit(), depth + 1);
+                node(take.input(), depth + 1);
+            }
+            case PlanNode.Join join -> join(join, depth);
 
-    /** What comes of set operations, WITH and subqueries. */
-    private void nested(PlanNode node, int depth) {
-        if (node instanceof PlanNode.LookupJoin lookup) {
-            lookupJoin(lookup, depth);
-        } else if (node instanceof PlanNode.IndexJoin join) {
-            add(depth, "index join");
-            add(depth + 1, "table: " + join.table().descriptor().name());
-            join.filter().ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
-            node(join.input(), depth + 1);
-        } else if (node instanceof PlanNode.SystemScan scan) {
-            add(depth, "system table");
-            add(depth + 1, "table: " + scan.table().name());
-            scan.filter().ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
-        } else if (node instanceof PlanNode.Lock lock) {
-            add(depth, "lock");
-            for (PlanNode.Locked of : lock.tables()) {
+            case PlanNode.LookupJoin lookup -> lookupJoin(lookup, depth);
+            case PlanNode.IndexJoin join -> {
+                add(depth, "index join");
+                add(depth + 1, "table: " + join.table().descriptor().name());
+                join.filter()
+                        .ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
+                node(join.input(), depth + 1);
+            }
+            case PlanNode.SystemScan scan -> {
+                add(depth, "system table");
+                add(depth + 1, "table: " + scan.table().name());
+                scan.filter()
+                        .ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
+            }
+            case PlanNode.Lock lock -> {
+                add(depth, "lock");
+                for (PlanNode.Locked of : lock.tables()) {
+                    add(
+                            depth + 1,
+                            "table: " + of.table().descriptor().name() + " "
+                                    + of.lock().clause() + of.lock().policyClause());
+                }
+                node(lock.input(), depth + 1);
+            }
+            case PlanNode.Single(PlanNode input) -> {
+                add(depth, "at most one row");
+                node(input, depth + 1);
+            }
+            case PlanNode.ProjectSet set -> {
+                add(depth, "project set");
+                String call = set.function().name() + "(" + list(set.arguments()) + ")";
                 add(
                         depth + 1,
-                        "table: " + of.table().descriptor().name() + " "
-                                + of.lock().clause() + of.lock().policyClause());
+                        "rows of: " + call + (set.hasOrdinality() ? " with ordinality" : ""));
+                node(set.input(), depth + 1);
             }
-            node(lock.input(), depth + 1);
-        } else if (node instanceof PlanNode.Single single) {
-            add(depth, "at most one row");
-            node(single.input(), depth + 1);
-        } else if (node instanceof PlanNode.ProjectSet set) {
-            add(depth, "project set");
-            String call = set.function().name() + "(" + list(set.arguments()) + ")";
-            add(depth + 1, "rows of: " + call + (set.hasOrdinality() ? " with ordinality" : ""));
-            node(set.input(), depth + 1);
-        } else if (node instanceof PlanNode.Window window) {
-            add(depth, "window");
-            add(depth + 1, "calls: " + Scalars.list(List.copyOf(window.calls())));
-            node(window.input(), depth + 1);
-        } else if (node instanceof PlanNode.Append append) {
-            add(depth, "union all");
-            node(append.left(), depth + 1);
-            node(append.right(), depth + 1);
-        } else if (node instanceof PlanNode.Match match) {
-            String operator = match.kind().operator().name().toLowerCase(Locale.ROOT);
-            add(depth, operator + (match.kind().isAll() ? " all" : ""));
-            node(match.left(), depth + 1);
-            node(match.right(), depth + 1);
-        } else if (node instanceof PlanNode.With with) {
-            add(depth, "with " + with.id());
-            node(with.definition(), depth + 1);
-            node(with.body(), depth + 1);
-        } else if (node instanceof PlanNode.WithScan scan) {
-            add(depth, "scan with " + scan.id());
-        } else if (node instanceof PlanNode.Recursion recursion) {
-            add(depth, "recursive union" + (recursion.isAll() ? " all " : " ") + recursion.id());
-            node(recursion.initial(), depth + 1);
-            node(recursion.step(), depth + 1);
-        } else if (node instanceof PlanNode.WorkScan scan) {
-            add(depth, "scan working table " + scan.id());
-        } else if (node instanceof PlanNode.Once once) {
-            add(depth, "once");
-            node(once.input(), depth + 1);
-        } else if (node instanceof PlanNode.Apply apply) {
-            apply(apply, depth);
-        } else {
-            throw InvariantViolation.noCase(node);
+            case PlanNode.Window window -> {
+                add(depth, "window");
+                add(depth + 1, "calls: " + Scalars.list(List.copyOf(window.calls())));
+                node(window.input(), depth + 1);
+            }
+            case PlanNode.Append(PlanNode left, PlanNode right) -> {
+                add(depth, "union all");
+                node(left, depth + 1);
+                node(right, depth + 1);
+            }
+            case PlanNode.Match match -> {
+                String operator = match.kind().operator().name().toLowerCase(Locale.ROOT);
+                add(depth, operator + (match.kind().isAll() ? " all" : ""));
+                node(match.left(), depth + 1);
+                node(match.right(), depth + 1);
+            }
+            case PlanNode.With with -> {
+                add(depth, "with " + with.id());
+                node(with.definition(), depth + 1);
+                node(with.body(), depth + 1);
+            }
+            case PlanNode.WithScan scan -> add(depth, "scan with " + scan.id());
+            case PlanNode.Recursion recursion -> {
+                add(
+                        depth,
+                        "recursive union" + (recursion.isAll() ? " all " : " ") + recursion.id());
+                node(recursion.initial(), depth + 1);
+                node(recursion.step(), depth + 1);
+            }
+            case PlanNode.WorkScan scan -> add(depth, "scan working table " + scan.id());
+            case PlanNode.Once once -> {
+                add(depth, "once");
+                node(once.input(), depth + 1);
+            }
+            case PlanNode.Apply apply -> apply(apply, depth);
         }
     }
 

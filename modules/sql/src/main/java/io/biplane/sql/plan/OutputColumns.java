@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Names and types of what each node of a plan gives, for EXPLAIN (VERBOSE). State: what the WITHs
@@ -21,66 +22,60 @@ final class OutputColumns {
 
     /** The columns of {@code node}, each as name and type. */
     List<String> of(PlanNode node) {
-        if (node instanceof PlanNode.Scan scan) {
-            return held(scan.index());
-        }
-        if (node instanceof PlanNode.SystemScan scan) {
-            return of(scan.table());
-        }
-        if (node instanceof PlanNode.IndexJoin join) {
-            return of(join.table().descriptor());
-        }
-        if (node instanceof PlanNode.Values values) {
-            return values.rows().isEmpty() ? List.of() : of(values.rows().get(0));
-        }
-        if (node instanceof PlanNode.Project project) {
-            return of(project.columns());
-        }
-        if (node instanceof PlanNode.Group group) {
-            List<String> columns = new ArrayList<>(of(group.keys()));
-            for (Aggregate aggregate : group.aggregates()) {
-                columns.add(column(aggregate.text(), aggregate.type()));
+        return switch (node) {
+            case PlanNode.Scan scan -> held(scan.index());
+            case PlanNode.SystemScan scan -> of(scan.table());
+            case PlanNode.IndexJoin join -> of(join.table().descriptor());
+            case PlanNode.Values(List<List<Scalar>> rows) ->
+                rows.isEmpty() ? List.of() : of(rows.get(0));
+            case PlanNode.Project project -> of(project.columns());
+            case PlanNode.Group group -> {
+                List<String> columns = new ArrayList<>(of(group.keys()));
+                for (Aggregate aggregate : group.aggregates()) {
+                    columns.add(column(aggregate.text(), aggregate.type()));
+                }
+                yield columns;
             }
-            return columns;
-        }
-        if (node instanceof PlanNode.With with) {
-            defined.put(with.id(), of(with.definition()));
-            return of(with.body());
-        }
-        if (node instanceof PlanNode.WithScan scan) {
-            return defined.getOrDefault(scan.id(), List.of());
-        }
-        if (node instanceof PlanNode.Recursion recursion) {
-            List<String> columns = of(recursion.initial());
-            defined.put(recursion.id(), columns);
-            return columns;
-        }
-        if (node instanceof PlanNode.WorkScan scan) {
-            return defined.getOrDefault(scan.id(), List.of());
-        }
-        return wider(node);
-    }
-
-    /** Of nodes that give their input's columns, and perhaps others behind them. */
-    private List<String> wider(PlanNode node) {
-        List<String> columns = new ArrayList<>(of(PlanNodes.inputs(node).get(0)));
-        if (node instanceof PlanNode.ProjectSet set) {
-            String name = set.function().name();
-            set.function().columns().forEach(type -> columns.add(column(name, type)));
-            if (set.hasOrdinality()) {
-                columns.add(column("ordinality", SqlType.INT8));
+            case PlanNode.With with -> {
+                defined.put(with.id(), of(with.definition()));
+                yield of(with.body());
             }
-        } else if (node instanceof PlanNode.Window window) {
-            columns.addAll(of(List.copyOf(window.calls())));
-        } else if (node instanceof PlanNode.Join join && join.kind().isWide()) {
-            columns.addAll(of(join.right().input()));
-        } else if (node instanceof PlanNode.LookupJoin join
-                && join.join().kind().isWide()) {
-            columns.addAll(of(join.scan()));
-        } else if (node instanceof PlanNode.Apply apply && apply.kind().isWide()) {
-            columns.addAll(of(apply.right().input()));
-        }
-        return columns;
+            case PlanNode.WithScan(int id) -> defined.getOrDefault(id, List.of());
+            case PlanNode.Recursion recursion -> {
+                List<String> columns = of(recursion.initial());
+                defined.put(recursion.id(), columns);
+                yield columns;
+            }
+            case PlanNode.WorkScan(int id) -> defined.getOrDefault(id, List.of());
+            case PlanNode.ProjectSet set -> {
+                List<String> columns = new ArrayList<>(of(set.input()));
+                String name = set.function().name();
+                set.function().columns().forEach(type -> columns.add(column(name, type)));
+                if (set.hasOrdinality()) {
+                    columns.add(column("ordinality", SqlType.INT8));
+                }
+                yield columns;
+            }
+            case PlanNode.Window window -> both(first(node), of(List.copyOf(window.calls())));
+            case PlanNode.Join join
+            when join.kind().isWide() -> both(first(node), of(join.right().input()));
+            case PlanNode.LookupJoin join
+            when join.join().kind().isWide() -> both(first(node), of(join.scan()));
+            case PlanNode.Apply apply
+            when apply.kind().isWide() -> both(first(node), of(apply.right().input()));
+            case PlanNode.Filter _,
+                    PlanNode.Distinct _,
+                    PlanNode.Sort _,
+                    PlanNode.Take _,
+                    PlanNode.Lock _,
+                    PlanNode.Single _,
+                    PlanNode.Append _,
+                    PlanNode.Match _,
+                    PlanNode.Once _,
+                    PlanNode.Apply _,
+                    PlanNode.Join _,
+                    PlanNode.LookupJoin _ -> first(node);
+        };
     }
 
     /** Of the table's columns those that the index's entries hold. */
@@ -90,6 +85,14 @@ final class OutputColumns {
                 .filter(index::holds)
                 .mapToObj(columns::get)
                 .toList();
+    }
+
+    private List<String> first(PlanNode node) {
+        return of(PlanNodes.inputs(node).get(0));
+    }
+
+    private static List<String> both(List<String> left, List<String> right) {
+        return Stream.concat(left.stream(), right.stream()).toList();
     }
 
     private static List<String> of(TableDescriptor table) {

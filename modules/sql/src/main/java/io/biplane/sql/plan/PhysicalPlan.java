@@ -151,14 +151,16 @@ public record PhysicalPlan(
     }
 
     private static Stream<PlanNode> roots(Action action) {
-        if (action instanceof With with) {
-            return Stream.concat(with.steps().stream().map(Step::action), Stream.of(with.body()))
-                    .flatMap(PhysicalPlan::roots);
-        }
-        if (action instanceof Insert insert && insert.update().isPresent()) {
-            return Stream.of(insert.source(), insert.update().get().source());
-        }
-        return Stream.of(action instanceof Read read ? read.root() : ((Change) action).source());
+        return switch (action) {
+            case With with ->
+                Stream.concat(with.steps().stream().map(Step::action), Stream.of(with.body()))
+                        .flatMap(PhysicalPlan::roots);
+            case Insert insert
+            when insert.update().isPresent() ->
+                Stream.of(insert.source(), insert.update().get().source());
+            case Change change -> Stream.of(change.source());
+            case Read read -> Stream.of(read.root());
+        };
     }
 
     /** Whether running it writes. */

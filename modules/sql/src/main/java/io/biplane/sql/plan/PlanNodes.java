@@ -19,62 +19,31 @@ final class PlanNodes {
 
     /** The nodes whose rows {@code node} takes, in the order it is written in. */
     static List<PlanNode> inputs(PlanNode node) {
-        if (node instanceof PlanNode.IndexJoin join) {
-            return List.of(join.input());
-        }
-        if (node instanceof PlanNode.LookupJoin join) {
-            return List.of(join.join().left().input());
-        }
-        if (node instanceof PlanNode.Filter filter) {
-            return List.of(filter.input());
-        }
-        if (node instanceof PlanNode.Project project) {
-            return List.of(project.input());
-        }
-        if (node instanceof PlanNode.Group group) {
-            return List.of(group.input());
-        }
-        if (node instanceof PlanNode.Distinct distinct) {
-            return List.of(distinct.input());
-        }
-        if (node instanceof PlanNode.Sort sort) {
-            return List.of(sort.input());
-        }
-        if (node instanceof PlanNode.Take take) {
-            return List.of(take.input());
-        }
-        if (node instanceof PlanNode.Lock lock) {
-            return List.of(lock.input());
-        }
-        if (node instanceof PlanNode.Single single) {
-            return List.of(single.input());
-        }
-        if (node instanceof PlanNode.ProjectSet set) {
-            return List.of(set.input());
-        }
-        if (node instanceof PlanNode.Window window) {
-            return List.of(window.input());
-        }
-        if (node instanceof PlanNode.Append append) {
-            return List.of(append.left(), append.right());
-        }
-        if (node instanceof PlanNode.Match match) {
-            return List.of(match.left(), match.right());
-        }
-        if (node instanceof PlanNode.With with) {
-            return List.of(with.definition(), with.body());
-        }
-        if (node instanceof PlanNode.Recursion recursion) {
-            return List.of(recursion.initial(), recursion.step());
-        }
-        if (node instanceof PlanNode.Once once) {
-            return List.of(once.input());
-        }
-        if (node instanceof PlanNode.Apply apply) {
-            return List.of(apply.left(), apply.right().input());
-        }
-        return node instanceof PlanNode.Join join
-                ? List.of(join.left().input(), join.right().input())
-                : List.of();
+        return switch (node) {
+            case PlanNode.IndexJoin join -> List.of(join.input());
+            case PlanNode.LookupJoin join -> List.of(join.join().left().input());
+            case PlanNode.Filter filter -> List.of(filter.input());
+            case PlanNode.Project project -> List.of(project.input());
+            case PlanNode.Group group -> List.of(group.input());
+            case PlanNode.Distinct(PlanNode input) -> List.of(input);
+            case PlanNode.Sort sort -> List.of(sort.input());
+            case PlanNode.Take take -> List.of(take.input());
+            case PlanNode.Lock lock -> List.of(lock.input());
+            case PlanNode.Single(PlanNode input) -> List.of(input);
+            case PlanNode.ProjectSet set -> List.of(set.input());
+            case PlanNode.Window window -> List.of(window.input());
+            case PlanNode.Append(PlanNode left, PlanNode right) -> List.of(left, right);
+            case PlanNode.Match match -> List.of(match.left(), match.right());
+            case PlanNode.With with -> List.of(with.definition(), with.body());
+            case PlanNode.Recursion recursion -> List.of(recursion.initial(), recursion.step());
+            case PlanNode.Once(PlanNode input) -> List.of(input);
+            case PlanNode.Apply apply -> List.of(apply.left(), apply.right().input());
+            case PlanNode.Join join -> List.of(join.left().input(), join.right().input());
+            case PlanNode.Values _,
+                    PlanNode.Scan _,
+                    PlanNode.SystemScan _,
+                    PlanNode.WithScan _,
+                    PlanNode.WorkScan _ -> List.of();
+        };
     }
 }

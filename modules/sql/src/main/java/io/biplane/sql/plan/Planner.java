@@ -1,6 +1,5 @@
 package io.biplane.sql.plan;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.sql.ast.Query.SetOperator;
 import io.biplane.sql.bind.Binder;
@@ -62,18 +61,19 @@ public final class Planner {
     }
 
     private PhysicalPlan.Action action(BoundStatement statement) {
-        if (statement instanceof BoundStatement.Select select) {
-            return PhysicalPlan.Read.of(plan(rewriter.rewrite(select.rel())));
-        }
-        if (statement instanceof BoundStatement.With with) {
-            return new PhysicalPlan.With(
-                    with.steps().stream()
-                            .map(step -> new PhysicalPlan.Step(step.id(), action(step.statement())))
-                            .toList(),
-                    action(with.body()));
-        }
-        return new ChangePlanner(tenantPrefix, rewriter, this::plan, this::counted)
-                .plan((BoundStatement.Change) statement);
+        return switch (statement) {
+            case BoundStatement.Select select ->
+                PhysicalPlan.Read.of(plan(rewriter.rewrite(select.rel())));
+            case BoundStatement.With(List<BoundStatement.Step> steps, BoundStatement body) ->
+                new PhysicalPlan.With(
+                        steps.stream()
+                                .map(step ->
+                                        new PhysicalPlan.Step(step.id(), action(step.statement())))
+                                .toList(),
+                        action(body));
+            case BoundStatement.Change change ->
+                new ChangePlanner(tenantPrefix, rewriter, this::plan, this::counted).plan(change);
+        };
     }
 
     private StoredTable stored(TableDescriptor table) {
@@ -104,56 +104,99 @@ public final class Planner {
      */
     private PlanNode plan(Rel rel, List<Scalar> conditions, Required required) {
         nodeCount++;
-        if (rel instanceof Rel.Filter filter) {
-            List<Scalar> all = new ArrayList<>(Scalars.conjuncts(filter.predicate()));
-            all.addAll(conditions);
-            if (!rules.contains(RewriteRule.PUSH_FILTER)) {
-                return filtered(plan(filter.input()), all);
-            }
-            return plan(filter.input(), all, required);
-        }
-        if (reusesRows()) {
+        if (!(rel instanceof Rel.Filter) && reusesRows()) {
             Optional<PlanNode> reused = reused(rel, conditions);
             if (reused.isPresent()) {
                 return reused.get();
             }
         }
-        if (rel instanceof Rel.Table table) {
-            return scan(table.table(), conditions, required);
-        }
-        if (rel instanceof Rel.Join join) {
-            return join(join, conditions);
-        }
-        if (rel instanceof Rel.Project project && canMoveBelow(project, conditions)) {
-            List<Scalar> below = conditions.stream()
-                    .map(c -> Scalars.over(c, project.columns()))
-                    .toList();
-            PlanNode input = plan(project.input(), below, required.below(project));
-            return IndexPlanner.project(input, counted(project.columns()));
-        }
-        if (rel instanceof Rel.Apply apply) {
-            boolean isRepeated =
-                    repetition.isActive() || !apply.passing().arguments().isEmpty();
-            return new ApplyPlanner(this::plan, this::counted)
-                    .plan(
-                            apply,
-                            () -> repetition.within(isRepeated, () -> plan(apply.right())),
-                            conditions);
-        }
-        if (rel instanceof Rel.SetOperation operation) {
-            Map<Boolean, List<Scalar>> byStaying = conditions.stream()
-                    .collect(Collectors.partitioningBy(
-                            condition -> tellsEqualsApart(operation, condition)));
-            return filtered(setOperation(operation, byStaying.get(false)), byStaying.get(true));
-        }
-        if (rel instanceof Rel.With with) {
-            repetition.define(with);
-            return new PlanNode.With(
-                    with.id(), plan(with.definition()), plan(with.body(), conditions));
-        }
-        return conditions.isEmpty()
-                ? planWhole(rel, required)
-                : filtered(planWhole(rel, Required.NOTHING), conditions);
+        return planAnew(rel, conditions, required);
+    }
+
+    private PlanNode planAnew(Rel rel, List<Scalar> conditions, Required required) {
+        return switch (rel) {
+            case Rel.Filter(Rel input, Scalar predicate) -> {
+                List<Scalar> all = new ArrayList<>(Scalars.conjuncts(predicate));
+                all.addAll(conditions);
+                yield rules.contains(RewriteRule.PUSH_FILTER)
+                        ? plan(input, all, required)
+                        : filtered(plan(input), all);
+            }
+            case Rel.Table(TableDescriptor table) -> scan(table, conditions, required);
+            case Rel.Join join -> join(join, conditions);
+            case Rel.Project project
+            when canMoveBelow(project, conditions) -> {
+                List<Scalar> below = conditions.stream()
+                        .map(c -> Scalars.over(c, project.columns()))
+                        .toList();
+                PlanNode input = plan(project.input(), below, required.below(project));
+                yield IndexPlanner.project(input, counted(project.columns()));
+            }
+            case Rel.Apply apply -> {
+                boolean isRepeated =
+                        repetition.isActive() || !apply.passing().arguments().isEmpty();
+                yield new ApplyPlanner(this::plan, this::counted)
+                        .plan(
+                                apply,
+                                () -> repetition.within(isRepeated, () -> plan(apply.right())),
+                                conditions);
+            }
+            case Rel.SetOperation operation -> {
+                Map<Boolean, List<Scalar>> byStaying = conditions.stream()
+                        .collect(Collectors.partitioningBy(
+                                condition -> tellsEqualsApart(operation, condition)));
+                yield filtered(setOperation(operation, byStaying.get(false)), byStaying.get(true));
+            }
+            case Rel.With with -> {
+                repetition.define(with);
+                yield new PlanNode.With(
+                        with.id(), plan(with.definition()), plan(with.body(), conditions));
+            }
+            case Rel.Project(Rel input, List<Scalar> columns) ->
+                filtered(IndexPlanner.project(plan(input), counted(columns)), conditions);
+            // Conditions cannot move into the other kinds.
+            case Rel _
+            when !conditions.isEmpty() ->
+                filtered(planAnew(rel, List.of(), Required.NOTHING), conditions);
+
+            case Rel.Values(List<List<Scalar>> rows) ->
+                new PlanNode.Values(rows.stream().map(this::counted).toList());
+            case Rel.Group group ->
+                new PlanNode.Group(plan(group.input()), counted(group.keys()), group.aggregates());
+            case Rel.Distinct(Rel input) -> new PlanNode.Distinct(plan(input));
+            case Rel.Lock(Rel input, List<Rel.Locked> tables) ->
+                new PlanNode.Lock(
+                        plan(input, List.of(), required),
+                        tables.stream()
+                                .map(of -> new PlanNode.Locked(
+                                        stored(of.table()), of.key(), of.lock()))
+                                .toList(),
+                        Optional.empty());
+            case Rel.Single(Rel input) -> new PlanNode.Single(plan(input));
+            case Rel.ProjectSet set ->
+                new PlanNode.ProjectSet(
+                        plan(set.input()),
+                        set.call().function(),
+                        counted(set.call().arguments()),
+                        set.hasOrdinality());
+            case Rel.Window window -> new PlanNode.Window(plan(window.input()), window.calls());
+            case Rel.WithScan scan ->
+                repetition.isWorkTable(scan.id())
+                        ? new PlanNode.WorkScan(scan.id())
+                        : new PlanNode.WithScan(scan.id());
+            case Rel.Recursion recursion -> {
+                repetition.define(recursion);
+                yield new PlanNode.Recursion(
+                        recursion.id(),
+                        plan(recursion.initial()),
+                        repetition.within(true, () -> plan(recursion.step())),
+                        recursion.isAll());
+            }
+            case Rel.Once(Rel input) ->
+                repetition.hasSameInputs(input) ? once(input, List.of()) : plan(input);
+            case Rel.Sort sort -> sort(sort, required);
+            case Rel.Limit limit -> limit(limit);
+        };
     }
 
     private boolean reusesRows() {
@@ -253,68 +296,6 @@ public final class Planner {
         return conditions.isEmpty()
                 ? input
                 : new PlanNode.Filter(input, counted(Scalars.conjunction(conditions)));
-    }
-
-    private PlanNode planWhole(Rel rel, Required required) {
-        if (rel instanceof Rel.Values values) {
-            return new PlanNode.Values(values.rows().stream().map(this::counted).toList());
-        }
-        if (rel instanceof Rel.Project project) {
-            return IndexPlanner.project(plan(project.input()), counted(project.columns()));
-        }
-        if (rel instanceof Rel.Group group) {
-            return new PlanNode.Group(
-                    plan(group.input()), counted(group.keys()), group.aggregates());
-        }
-        if (rel instanceof Rel.Distinct distinct) {
-            return new PlanNode.Distinct(plan(distinct.input()));
-        }
-        if (rel instanceof Rel.Lock lock) {
-            return new PlanNode.Lock(
-                    plan(lock.input(), List.of(), required),
-                    lock.tables().stream()
-                            .map(of -> new PlanNode.Locked(stored(of.table()), of.key(), of.lock()))
-                            .toList(),
-                    Optional.empty());
-        }
-        if (rel instanceof Rel.Single single) {
-            return new PlanNode.Single(plan(single.input()));
-        }
-        if (rel instanceof Rel.ProjectSet set) {
-            return new PlanNode.ProjectSet(
-                    plan(set.input()),
-                    set.call().function(),
-                    counted(set.call().arguments()),
-                    set.hasOrdinality());
-        }
-        if (rel instanceof Rel.Window window) {
-            return new PlanNode.Window(plan(window.input()), window.calls());
-        }
-        if (rel instanceof Rel.WithScan scan) {
-            return repetition.isWorkTable(scan.id())
-                    ? new PlanNode.WorkScan(scan.id())
-                    : new PlanNode.WithScan(scan.id());
-        }
-        if (rel instanceof Rel.Recursion recursion) {
-            repetition.define(recursion);
-            return new PlanNode.Recursion(
-                    recursion.id(),
-                    plan(recursion.initial()),
-                    repetition.within(true, () -> plan(recursion.step())),
-                    recursion.isAll());
-        }
-        if (rel instanceof Rel.Once once) {
-            return repetition.hasSameInputs(once.input())
-                    ? once(once.input(), List.of())
-                    : plan(once.input());
-        }
-        if (rel instanceof Rel.Sort sort) {
-            return sort(sort, required);
-        }
-        if (rel instanceof Rel.Limit limit) {
-            return limit(limit);
-        }
-        throw InvariantViolation.noCase(rel);
     }
 
     private PlanNode scan(TableDescriptor table, List<Scalar> conditions, Required required) {

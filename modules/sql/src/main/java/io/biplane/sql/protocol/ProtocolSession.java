@@ -1,7 +1,6 @@
 package io.biplane.sql.protocol;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.session.SqlSession;
@@ -26,33 +25,26 @@ public final class ProtocolSession {
 
     /** Carries out a call. Results never fail: what goes wrong is in them. */
     public Promise<StatementResult> call(SessionCall call) {
-        if (call instanceof SessionCall.Run run) {
-            return session.execute(run.statement());
-        } else if (call instanceof SessionCall.RunPrepared run) {
-            return session.execute(run.statement(), run.parameters());
-        } else if (call instanceof SessionCall.Prepare prepare) {
-            return session.prepare(prepare.name(), prepare.sql(), prepare.declared());
-        } else if (call instanceof SessionCall.Reserve reserve) {
-            return session.reserve(reserve.name(), reserve.sql());
-        } else if (call instanceof SessionCall.Find find) {
-            return session.checkPrepared(find.name());
-        } else if (call instanceof SessionCall.Configure configure) {
-            return configure(configure.variables());
-        } else if (call instanceof SessionCall.Check check) {
-            return session.check(check.statements());
-        } else if (call instanceof SessionCall.Forget forget) {
-            session.deallocate(forget.name());
-            return nothing();
-        } else if (call instanceof SessionCall.Fail fail) {
-            return session.fail(fail.error());
-        } else if (call instanceof SessionCall.Batch batch) {
-            if (batch == SessionCall.Batch.END) {
-                return session.endBatch();
+        return switch (call) {
+            case SessionCall.Run run -> session.execute(run.statement());
+            case SessionCall.RunPrepared run -> session.execute(run.statement(), run.parameters());
+            case SessionCall.Prepare prepare ->
+                session.prepare(prepare.name(), prepare.sql(), prepare.declared());
+            case SessionCall.Reserve(String name, String sql) -> session.reserve(name, sql);
+            case SessionCall.Find(String name) -> session.checkPrepared(name);
+            case SessionCall.Configure configure -> configure(configure.variables());
+            case SessionCall.Check check -> session.check(check.statements());
+            case SessionCall.Forget(String name) -> {
+                session.deallocate(name);
+                yield nothing();
             }
-            session.beginBatch(batch == SessionCall.Batch.BEGIN);
-            return nothing();
-        }
-        throw InvariantViolation.noCase(call);
+            case SessionCall.Fail fail -> session.fail(fail.error());
+            case SessionCall.Batch batch when batch == SessionCall.Batch.END -> session.endBatch();
+            case SessionCall.Batch batch -> {
+                session.beginBatch(batch == SessionCall.Batch.BEGIN);
+                yield nothing();
+            }
+        };
     }
 
     private Promise<StatementResult> nothing() {

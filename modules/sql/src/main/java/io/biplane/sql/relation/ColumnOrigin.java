@@ -17,26 +17,36 @@ public record ColumnOrigin(TableDescriptor table, ColumnDescriptor column) {
     /** Of each of the relation's columns, as far as it is one. */
     public static List<Optional<ColumnOrigin>> of(Rel rel) {
         List<Optional<ColumnOrigin>> origins = new ArrayList<>();
-        if (rel instanceof Rel.Table table) {
-            table.table()
-                    .columns()
-                    .forEach(column ->
-                            origins.add(Optional.of(new ColumnOrigin(table.table(), column))));
-        } else if (rel instanceof Rel.Project project) {
-            return of(project.columns(), of(project.input()));
-        } else if (rel instanceof Rel.Group group) {
-            origins.addAll(of(group.keys(), of(group.input())));
-        } else if (rel instanceof Rel.Join join) {
-            origins.addAll(of(join.left()));
-            origins.addAll(join.kind().isWide() ? of(join.right()) : List.of());
-        } else if (rel instanceof Rel.Apply apply) {
-            origins.addAll(of(apply.left()));
-            origins.addAll(apply.kind().isWide() ? of(apply.right()) : List.of());
-        } else if (rel instanceof Rel.With with) {
-            return of(with.body());
-        } else if (!(rel instanceof Rel.SetOperation || rel instanceof Rel.Recursion)
-                && !Rels.inputs(rel).isEmpty()) {
-            origins.addAll(of(Rels.inputs(rel).get(0)));
+        switch (rel) {
+            case Rel.Table(TableDescriptor table) ->
+                table.columns()
+                        .forEach(column ->
+                                origins.add(Optional.of(new ColumnOrigin(table, column))));
+            case Rel.Project(Rel input, List<Scalar> columns) -> {
+                return of(columns, of(input));
+            }
+            case Rel.Group group -> origins.addAll(of(group.keys(), of(group.input())));
+            case Rel.Join join -> {
+                origins.addAll(of(join.left()));
+                origins.addAll(join.kind().isWide() ? of(join.right()) : List.of());
+            }
+            case Rel.Apply apply -> {
+                origins.addAll(of(apply.left()));
+                origins.addAll(apply.kind().isWide() ? of(apply.right()) : List.of());
+            }
+            case Rel.With with -> {
+                return of(with.body());
+            }
+            case Rel.Filter _,
+                    Rel.Distinct _,
+                    Rel.Sort _,
+                    Rel.Limit _,
+                    Rel.Lock _,
+                    Rel.Single _,
+                    Rel.Once _,
+                    Rel.ProjectSet _,
+                    Rel.Window _ -> origins.addAll(of(Rels.inputs(rel).get(0)));
+            case Rel.Values _, Rel.WithScan _, Rel.SetOperation _, Rel.Recursion _ -> {}
         }
         int unknown = Rels.types(rel).size() - origins.size();
         origins.addAll(Collections.nCopies(unknown, Optional.empty()));

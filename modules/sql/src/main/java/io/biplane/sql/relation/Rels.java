@@ -1,6 +1,5 @@
 package io.biplane.sql.relation;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.scalar.Aggregate;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
@@ -19,32 +18,51 @@ public final class Rels {
     /** The types of a relation's columns. */
     public static List<SqlType> types(Rel rel) {
         List<SqlType> types = new ArrayList<>();
-        if (rel instanceof Rel.Table table) {
-            table.table().columns().forEach(column -> types.add(column.type().base()));
-        } else if (rel instanceof Rel.Values values) {
-            values.rows().get(0).forEach(scalar -> types.add(scalar.type()));
-        } else if (rel instanceof Rel.Project project) {
-            project.columns().forEach(scalar -> types.add(scalar.type()));
-        } else if (rel instanceof Rel.Group group) {
-            group.keys().stream().map(Scalar::type).forEach(types::add);
-            group.aggregates().forEach(aggregate -> types.add(aggregate.type()));
-        } else if (rel instanceof Rel.ProjectSet set) {
-            types.addAll(types(set.input()));
-            types.addAll(set.call().function().columns());
-            types.addAll(set.hasOrdinality() ? List.of(SqlType.INT8) : List.of());
-        } else if (rel instanceof Rel.Window window) {
-            types.addAll(types(window.input()));
-            window.calls().forEach(call -> types.add(call.type()));
-        } else if (rel instanceof Rel.WithScan scan) {
-            return scan.types();
-        } else if (rel instanceof Rel.With with) {
-            return types(with.body());
-        } else if (rel instanceof Rel.Join join) {
-            return joined(join.kind(), join.left(), join.right());
-        } else if (rel instanceof Rel.Apply apply) {
-            return joined(apply.kind(), apply.left(), apply.right());
-        } else {
-            return types(inputs(rel).get(0));
+        switch (rel) {
+            case Rel.Table table ->
+                table.table()
+                        .columns()
+                        .forEach(column -> types.add(column.type().base()));
+            case Rel.Values(List<List<Scalar>> rows) ->
+                rows.get(0).forEach(scalar -> types.add(scalar.type()));
+            case Rel.Project project ->
+                project.columns().forEach(scalar -> types.add(scalar.type()));
+            case Rel.Group group -> {
+                group.keys().stream().map(Scalar::type).forEach(types::add);
+                group.aggregates().forEach(aggregate -> types.add(aggregate.type()));
+            }
+            case Rel.ProjectSet set -> {
+                types.addAll(types(set.input()));
+                types.addAll(set.call().function().columns());
+                types.addAll(set.hasOrdinality() ? List.of(SqlType.INT8) : List.of());
+            }
+            case Rel.Window(Rel input, List<Scalar.WindowCall> calls) -> {
+                types.addAll(types(input));
+                calls.forEach(call -> types.add(call.type()));
+            }
+            case Rel.WithScan scan -> {
+                return scan.types();
+            }
+            case Rel.With with -> {
+                return types(with.body());
+            }
+            case Rel.Join join -> {
+                return joined(join.kind(), join.left(), join.right());
+            }
+            case Rel.Apply apply -> {
+                return joined(apply.kind(), apply.left(), apply.right());
+            }
+            case Rel.Filter _,
+                    Rel.Distinct _,
+                    Rel.Sort _,
+                    Rel.Limit _,
+                    Rel.Lock _,
+                    Rel.Single _,
+                    Rel.SetOperation _,
+                    Rel.Recursion _,
+                    Rel.Once _ -> {
+                return types(inputs(rel).get(0));
+            }
         }
         return types;
     }
@@ -59,123 +77,75 @@ public final class Rels {
 
     /** The relations directly below. */
     public static List<Rel> inputs(Rel rel) {
-        if (rel instanceof Rel.Table || rel instanceof Rel.Values || rel instanceof Rel.WithScan) {
-            return List.of();
-        }
-        if (rel instanceof Rel.Filter filter) {
-            return List.of(filter.input());
-        }
-        if (rel instanceof Rel.Project project) {
-            return List.of(project.input());
-        }
-        if (rel instanceof Rel.Group group) {
-            return List.of(group.input());
-        }
-        if (rel instanceof Rel.Distinct distinct) {
-            return List.of(distinct.input());
-        }
-        if (rel instanceof Rel.Sort sort) {
-            return List.of(sort.input());
-        }
-        if (rel instanceof Rel.Limit limit) {
-            return List.of(limit.input());
-        }
-        if (rel instanceof Rel.Lock lock) {
-            return List.of(lock.input());
-        }
-        if (rel instanceof Rel.Single single) {
-            return List.of(single.input());
-        }
-        if (rel instanceof Rel.ProjectSet set) {
-            return List.of(set.input());
-        }
-        if (rel instanceof Rel.Window window) {
-            return List.of(window.input());
-        }
-        if (rel instanceof Rel.Join join) {
-            return List.of(join.left(), join.right());
-        }
-        if (rel instanceof Rel.Apply apply) {
-            return List.of(apply.left(), apply.right());
-        }
-        if (rel instanceof Rel.SetOperation operation) {
-            return List.of(operation.left(), operation.right());
-        }
-        if (rel instanceof Rel.Recursion recursion) {
-            return List.of(recursion.initial(), recursion.step());
-        }
-        if (rel instanceof Rel.Once once) {
-            return List.of(once.input());
-        }
-        if (rel instanceof Rel.With with) {
-            return List.of(with.definition(), with.body());
-        }
-        throw InvariantViolation.noCase(rel);
+        return switch (rel) {
+            case Rel.Table _, Rel.Values _, Rel.WithScan _ -> List.of();
+            case Rel.Filter filter -> List.of(filter.input());
+            case Rel.Project project -> List.of(project.input());
+            case Rel.Group group -> List.of(group.input());
+            case Rel.Distinct(Rel input) -> List.of(input);
+            case Rel.Sort sort -> List.of(sort.input());
+            case Rel.Limit limit -> List.of(limit.input());
+            case Rel.Lock lock -> List.of(lock.input());
+            case Rel.Single(Rel input) -> List.of(input);
+            case Rel.ProjectSet set -> List.of(set.input());
+            case Rel.Window window -> List.of(window.input());
+            case Rel.Join join -> List.of(join.left(), join.right());
+            case Rel.Apply apply -> List.of(apply.left(), apply.right());
+            case Rel.SetOperation operation -> List.of(operation.left(), operation.right());
+            case Rel.Recursion recursion -> List.of(recursion.initial(), recursion.step());
+            case Rel.Once(Rel input) -> List.of(input);
+            case Rel.With with -> List.of(with.definition(), with.body());
+        };
     }
 
     /** {@code rel} over the relations that {@code change} makes of those directly below. */
     public static Rel mapInputs(Rel rel, UnaryOperator<Rel> change) {
-        if (rel instanceof Rel.Filter filter) {
-            return new Rel.Filter(change.apply(filter.input()), filter.predicate());
-        }
-        if (rel instanceof Rel.Project project) {
-            return new Rel.Project(change.apply(project.input()), project.columns());
-        }
-        if (rel instanceof Rel.Group group) {
-            return new Rel.Group(change.apply(group.input()), group.keys(), group.aggregates());
-        }
-        if (rel instanceof Rel.Distinct distinct) {
-            return new Rel.Distinct(change.apply(distinct.input()));
-        }
-        if (rel instanceof Rel.Sort sort) {
-            return new Rel.Sort(change.apply(sort.input()), sort.keys());
-        }
-        if (rel instanceof Rel.Limit limit) {
-            return new Rel.Limit(change.apply(limit.input()), limit.limit(), limit.offset());
-        }
-        if (rel instanceof Rel.Lock lock) {
-            return new Rel.Lock(change.apply(lock.input()), lock.tables());
-        }
-        if (rel instanceof Rel.Single single) {
-            return new Rel.Single(change.apply(single.input()));
-        }
-        if (rel instanceof Rel.ProjectSet set) {
-            return new Rel.ProjectSet(change.apply(set.input()), set.call(), set.hasOrdinality());
-        }
-        if (rel instanceof Rel.Window window) {
-            return new Rel.Window(change.apply(window.input()), window.calls());
-        }
-        if (rel instanceof Rel.Once once) {
-            return new Rel.Once(change.apply(once.input()));
-        }
-        return mapPair(rel, change);
-    }
-
-    private static Rel mapPair(Rel rel, UnaryOperator<Rel> change) {
-        if (rel instanceof Rel.Join join) {
-            Rel left = change.apply(join.left());
-            return new Rel.Join(
-                    join.kind(), left, change.apply(join.right()), join.leftWidth(), join.on());
-        }
-        if (rel instanceof Rel.Apply apply) {
-            Rel left = change.apply(apply.left());
-            return new Rel.Apply(
-                    apply.kind(), left, change.apply(apply.right()), apply.passing(), apply.on());
-        }
-        if (rel instanceof Rel.SetOperation operation) {
-            Rel left = change.apply(operation.left());
-            return new Rel.SetOperation(operation.kind(), left, change.apply(operation.right()));
-        }
-        if (rel instanceof Rel.Recursion recursion) {
-            Rel initial = change.apply(recursion.initial());
-            return new Rel.Recursion(
-                    recursion.id(), initial, change.apply(recursion.step()), recursion.isAll());
-        }
-        if (rel instanceof Rel.With with) {
-            Rel definition = change.apply(with.definition());
-            return new Rel.With(with.id(), definition, change.apply(with.body()));
-        }
-        return rel;
+        return switch (rel) {
+            case Rel.Filter(Rel input, Scalar predicate) ->
+                new Rel.Filter(change.apply(input), predicate);
+            case Rel.Project(Rel input, List<Scalar> columns) ->
+                new Rel.Project(change.apply(input), columns);
+            case Rel.Group group ->
+                new Rel.Group(change.apply(group.input()), group.keys(), group.aggregates());
+            case Rel.Distinct(Rel input) -> new Rel.Distinct(change.apply(input));
+            case Rel.Sort sort -> new Rel.Sort(change.apply(sort.input()), sort.keys());
+            case Rel.Limit limit ->
+                new Rel.Limit(change.apply(limit.input()), limit.limit(), limit.offset());
+            case Rel.Lock lock -> new Rel.Lock(change.apply(lock.input()), lock.tables());
+            case Rel.Single(Rel input) -> new Rel.Single(change.apply(input));
+            case Rel.ProjectSet set ->
+                new Rel.ProjectSet(change.apply(set.input()), set.call(), set.hasOrdinality());
+            case Rel.Window window -> new Rel.Window(change.apply(window.input()), window.calls());
+            case Rel.Once(Rel input) -> new Rel.Once(change.apply(input));
+            case Rel.Join join -> {
+                Rel left = change.apply(join.left());
+                yield new Rel.Join(
+                        join.kind(), left, change.apply(join.right()), join.leftWidth(), join.on());
+            }
+            case Rel.Apply apply -> {
+                Rel left = change.apply(apply.left());
+                yield new Rel.Apply(
+                        apply.kind(),
+                        left,
+                        change.apply(apply.right()),
+                        apply.passing(),
+                        apply.on());
+            }
+            case Rel.SetOperation operation -> {
+                Rel left = change.apply(operation.left());
+                yield new Rel.SetOperation(operation.kind(), left, change.apply(operation.right()));
+            }
+            case Rel.Recursion recursion -> {
+                Rel initial = change.apply(recursion.initial());
+                yield new Rel.Recursion(
+                        recursion.id(), initial, change.apply(recursion.step()), recursion.isAll());
+            }
+            case Rel.With with -> {
+                Rel definition = change.apply(with.definition());
+                yield new Rel.With(with.id(), definition, change.apply(with.body()));
+            }
+            case Rel.Table _, Rel.Values _, Rel.WithScan _ -> rel;
+        };
     }
 
     /**
@@ -193,56 +163,59 @@ public final class Rels {
 
     /** The node with {@code change} made to each of its scalars. */
     public static Rel mapScalars(Rel rel, UnaryOperator<Scalar> change) {
-        if (rel instanceof Rel.Values values) {
-            return new Rel.Values(
-                    values.rows().stream().map(row -> map(row, change)).toList());
-        }
-        if (rel instanceof Rel.Filter filter) {
-            return new Rel.Filter(filter.input(), change.apply(filter.predicate()));
-        }
-        if (rel instanceof Rel.Project project) {
-            return new Rel.Project(project.input(), map(project.columns(), change));
-        }
-        if (rel instanceof Rel.Group group) {
-            List<Aggregate> aggregates = group.aggregates().stream()
-                    .map(aggregate -> aggregate.over(aggregate.operand().map(change)))
-                    .toList();
-            return new Rel.Group(group.input(), map(group.keys(), change), aggregates);
-        }
-        if (rel instanceof Rel.ProjectSet set) {
-            Rel.SetCall call =
-                    new Rel.SetCall(set.call().function(), map(set.call().arguments(), change));
-            return new Rel.ProjectSet(set.input(), call, set.hasOrdinality());
-        }
-        if (rel instanceof Rel.Window window) {
+        return switch (rel) {
+            case Rel.Values(List<List<Scalar>> rows) ->
+                new Rel.Values(rows.stream().map(row -> map(row, change)).toList());
+            case Rel.Filter(Rel input, Scalar predicate) ->
+                new Rel.Filter(input, change.apply(predicate));
+            case Rel.Project(Rel input, List<Scalar> columns) ->
+                new Rel.Project(input, map(columns, change));
+            case Rel.Group group -> {
+                List<Aggregate> aggregates = group.aggregates().stream()
+                        .map(aggregate -> aggregate.over(aggregate.operand().map(change)))
+                        .toList();
+                yield new Rel.Group(group.input(), map(group.keys(), change), aggregates);
+            }
+            case Rel.ProjectSet set -> {
+                Rel.SetCall call =
+                        new Rel.SetCall(set.call().function(), map(set.call().arguments(), change));
+                yield new Rel.ProjectSet(set.input(), call, set.hasOrdinality());
+            }
             // A call of a window stays one whatever is changed below it.
-            return new Rel.Window(
-                    window.input(),
-                    window.calls().stream().map(call -> call.map(change)).toList());
-        }
-        if (rel instanceof Rel.Limit limit) {
-            return new Rel.Limit(
-                    limit.input(), limit.limit().map(change), limit.offset().map(change));
-        }
-        if (rel instanceof Rel.Join join) {
-            return new Rel.Join(
-                    join.kind(),
-                    join.left(),
-                    join.right(),
-                    join.leftWidth(),
-                    join.on().map(change));
-        }
-        if (rel instanceof Rel.Apply apply) {
-            Rel.Passing passing = new Rel.Passing(
-                    apply.passing().leftWidth(), map(apply.passing().arguments(), change));
-            return new Rel.Apply(
-                    apply.kind(),
-                    apply.left(),
-                    apply.right(),
-                    passing,
-                    apply.on().map(change));
-        }
-        return rel;
+            case Rel.Window(Rel input, List<Scalar.WindowCall> calls) ->
+                new Rel.Window(
+                        input, calls.stream().map(call -> call.map(change)).toList());
+            case Rel.Limit limit ->
+                new Rel.Limit(
+                        limit.input(), limit.limit().map(change), limit.offset().map(change));
+            case Rel.Join join ->
+                new Rel.Join(
+                        join.kind(),
+                        join.left(),
+                        join.right(),
+                        join.leftWidth(),
+                        join.on().map(change));
+            case Rel.Apply apply -> {
+                Rel.Passing passing = new Rel.Passing(
+                        apply.passing().leftWidth(), map(apply.passing().arguments(), change));
+                yield new Rel.Apply(
+                        apply.kind(),
+                        apply.left(),
+                        apply.right(),
+                        passing,
+                        apply.on().map(change));
+            }
+            case Rel.Table _,
+                    Rel.Distinct _,
+                    Rel.Sort _,
+                    Rel.Lock _,
+                    Rel.Single _,
+                    Rel.SetOperation _,
+                    Rel.With _,
+                    Rel.WithScan _,
+                    Rel.Recursion _,
+                    Rel.Once _ -> rel;
+        };
     }
 
     private static List<Scalar> map(List<Scalar> scalars, UnaryOperator<Scalar> change) {

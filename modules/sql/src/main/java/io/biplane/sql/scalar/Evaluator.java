@@ -34,50 +34,39 @@ public interface Evaluator {
 
     /** The evaluator of {@code scalar}. */
     static Evaluator of(Scalar scalar) {
-        if (scalar instanceof Scalar.Constant constant) {
-            Object value = canonical(constant.value());
-            return (row, context) -> value;
-        }
-        if (scalar instanceof Scalar.Column column) {
-            int index = column.index();
-            return (row, context) -> row[index];
-        }
-        if (scalar instanceof Scalar.Parameter parameter) {
-            int index = parameter.index();
-            return (row, context) -> context.parameters()[index];
-        }
-        if (scalar instanceof Scalar.Argument argument) {
-            int index = argument.index();
-            return (row, context) -> context.arguments()[index];
-        }
-        if (scalar instanceof Scalar.Call call) {
-            return call(call);
-        }
-        if (scalar instanceof Scalar.Cast cast) {
-            return cast(cast);
-        }
-        if (scalar instanceof Scalar.And and) {
-            return and(of(and.left()), of(and.right()));
-        }
-        if (scalar instanceof Scalar.Or or) {
-            return or(of(or.left()), of(or.right()));
-        }
-        if (scalar instanceof Scalar.Choice choice) {
-            return choice(choice);
-        }
-        if (scalar instanceof Scalar.Coalesce coalesce) {
-            return coalesce(of(coalesce.items()));
-        }
-        if (scalar instanceof Scalar.InList in) {
-            return in(of(in.operand()), of(in.items()), in.operand().type().kind());
-        }
-        if (scalar instanceof Scalar.Now) {
-            return (row, context) -> context.nowMicros();
-        }
-        if (scalar instanceof Scalar.RowId) {
-            return (row, context) -> context.rowIds().getAsLong();
-        }
-        throw new InvariantViolation("no evaluator for " + scalar);
+        return switch (scalar) {
+            case Scalar.Constant constant -> {
+                Object value = canonical(constant.value());
+                yield (row, context) -> value;
+            }
+            case Scalar.Column column -> {
+                int index = column.index();
+                yield (row, context) -> row[index];
+            }
+            case Scalar.Parameter parameter -> {
+                int index = parameter.index();
+                yield (row, context) -> context.parameters()[index];
+            }
+            case Scalar.Argument argument -> {
+                int index = argument.index();
+                yield (row, context) -> context.arguments()[index];
+            }
+            case Scalar.Call call -> call(call);
+            case Scalar.Cast cast -> cast(cast);
+            case Scalar.And(Scalar left, Scalar right) -> and(of(left), of(right));
+            case Scalar.Or(Scalar left, Scalar right) -> or(of(left), of(right));
+            case Scalar.Choice choice -> choice(choice);
+            case Scalar.Coalesce(List<Scalar> items) -> coalesce(of(items));
+            case Scalar.InList(Scalar operand, List<Scalar> items) ->
+                in(of(operand), of(items), operand.type().kind());
+            case Scalar.Now _ -> (row, context) -> context.nowMicros();
+            case Scalar.RowId _ -> (row, context) -> context.rowIds().getAsLong();
+            case Scalar.Subquery _,
+                    Scalar.WindowCall _,
+                    Scalar.SetResult _,
+                    Scalar.AggregateResult _ ->
+                throw new InvariantViolation("no evaluator for " + scalar);
+        };
     }
 
     /** Booleans are compared by identity here, so they have to be the two canonical objects. */

@@ -19,82 +19,79 @@ public final class Scalars {
     private Scalars() {}
 
     public static List<Scalar> children(Scalar scalar) {
-        if (scalar instanceof Scalar.Call call) {
-            return call.arguments();
-        }
-        if (scalar instanceof Scalar.Cast cast) {
-            return List.of(cast.operand());
-        }
-        if (scalar instanceof Scalar.And and) {
-            return List.of(and.left(), and.right());
-        }
-        if (scalar instanceof Scalar.Or or) {
-            return List.of(or.left(), or.right());
-        }
-        if (scalar instanceof Scalar.Coalesce coalesce) {
-            return coalesce.items();
-        }
-        if (scalar instanceof Scalar.Subquery subquery) {
-            return subquery.arguments();
-        }
-        List<Scalar> children = new ArrayList<>();
-        if (scalar instanceof Scalar.WindowCall call) {
-            children.addAll(call.arguments());
-            children.addAll(call.partition());
-            call.order().forEach(key -> children.add(key.scalar()));
-            children.addAll(call.frame().offsets());
-            return children;
-        }
-        if (scalar instanceof Scalar.Choice choice) {
-            for (int i = 0; i < choice.conditions().size(); i++) {
-                children.add(choice.conditions().get(i));
-                children.add(choice.results().get(i));
+        return switch (scalar) {
+            case Scalar.Constant _,
+                    Scalar.Column _,
+                    Scalar.Parameter _,
+                    Scalar.Argument _,
+                    Scalar.Now _,
+                    Scalar.RowId _,
+                    Scalar.SetResult _,
+                    Scalar.AggregateResult _ -> List.of();
+            case Scalar.Call call -> call.arguments();
+            case Scalar.Cast cast -> List.of(cast.operand());
+            case Scalar.And(Scalar left, Scalar right) -> List.of(left, right);
+            case Scalar.Or(Scalar left, Scalar right) -> List.of(left, right);
+            case Scalar.Coalesce(List<Scalar> items) -> items;
+            case Scalar.Subquery subquery -> subquery.arguments();
+            case Scalar.WindowCall call -> {
+                List<Scalar> children = new ArrayList<>(call.arguments());
+                children.addAll(call.partition());
+                call.order().forEach(key -> children.add(key.scalar()));
+                children.addAll(call.frame().offsets());
+                yield children;
             }
-            children.add(choice.otherwise());
-        } else if (scalar instanceof Scalar.InList in) {
-            children.add(in.operand());
-            children.addAll(in.items());
-        }
-        return children;
+            case Scalar.Choice choice -> {
+                List<Scalar> children = new ArrayList<>();
+                for (int i = 0; i < choice.conditions().size(); i++) {
+                    children.add(choice.conditions().get(i));
+                    children.add(choice.results().get(i));
+                }
+                children.add(choice.otherwise());
+                yield children;
+            }
+            case Scalar.InList(Scalar operand, List<Scalar> items) -> {
+                List<Scalar> children = new ArrayList<>(items);
+                children.addFirst(operand);
+                yield children;
+            }
+        };
     }
 
     /** {@code scalar} with its children passed through {@code change}. */
     public static Scalar mapChildren(Scalar scalar, Function<Scalar, Scalar> change) {
-        if (scalar instanceof Scalar.Call call) {
-            return new Scalar.Call(call.function(), map(call.arguments(), change));
-        }
-        if (scalar instanceof Scalar.Cast cast) {
-            return new Scalar.Cast(change.apply(cast.operand()), cast.type(), cast.isAssignment());
-        }
-        if (scalar instanceof Scalar.And and) {
-            return new Scalar.And(change.apply(and.left()), change.apply(and.right()));
-        }
-        if (scalar instanceof Scalar.Or or) {
-            return new Scalar.Or(change.apply(or.left()), change.apply(or.right()));
-        }
-        if (scalar instanceof Scalar.Coalesce coalesce) {
-            return new Scalar.Coalesce(map(coalesce.items(), change));
-        }
-        if (scalar instanceof Scalar.Choice choice) {
-            return new Scalar.Choice(
-                    map(choice.conditions(), change),
-                    map(choice.results(), change),
-                    change.apply(choice.otherwise()));
-        }
-        if (scalar instanceof Scalar.InList in) {
-            return new Scalar.InList(change.apply(in.operand()), map(in.items(), change));
-        }
-        if (scalar instanceof Scalar.WindowCall call) {
-            return call.map(change::apply);
-        }
-        if (scalar instanceof Scalar.Subquery subquery) {
-            return new Scalar.Subquery(
-                    subquery.form(),
-                    subquery.relation(),
-                    map(subquery.arguments(), change),
-                    subquery.type());
-        }
-        return scalar;
+        return switch (scalar) {
+            case Scalar.Call call ->
+                new Scalar.Call(call.function(), map(call.arguments(), change));
+            case Scalar.Cast cast ->
+                new Scalar.Cast(change.apply(cast.operand()), cast.type(), cast.isAssignment());
+            case Scalar.And(Scalar left, Scalar right) ->
+                new Scalar.And(change.apply(left), change.apply(right));
+            case Scalar.Or or -> new Scalar.Or(change.apply(or.left()), change.apply(or.right()));
+            case Scalar.Coalesce(List<Scalar> items) -> new Scalar.Coalesce(map(items, change));
+            case Scalar.Choice choice ->
+                new Scalar.Choice(
+                        map(choice.conditions(), change),
+                        map(choice.results(), change),
+                        change.apply(choice.otherwise()));
+            case Scalar.InList(Scalar operand, List<Scalar> items) ->
+                new Scalar.InList(change.apply(operand), map(items, change));
+            case Scalar.WindowCall call -> call.map(change::apply);
+            case Scalar.Subquery subquery ->
+                new Scalar.Subquery(
+                        subquery.form(),
+                        subquery.relation(),
+                        map(subquery.arguments(), change),
+                        subquery.type());
+            case Scalar.Constant _,
+                    Scalar.Column _,
+                    Scalar.Parameter _,
+                    Scalar.Argument _,
+                    Scalar.Now _,
+                    Scalar.RowId _,
+                    Scalar.SetResult _,
+                    Scalar.AggregateResult _ -> scalar;
+        };
     }
 
     private static List<Scalar> map(List<Scalar> scalars, Function<Scalar, Scalar> change) {
@@ -127,8 +124,25 @@ public final class Scalars {
 
     /** Whether this node, apart from its children, gives another value each time. */
     public static boolean isVolatile(Scalar node) {
-        return node instanceof Scalar.RowId
-                || node instanceof Scalar.Call call && call.function().body() instanceof Volatile;
+        return switch (node) {
+            case Scalar.RowId _ -> true;
+            case Scalar.Call call -> call.function().body() instanceof Volatile;
+            case Scalar.Constant _,
+                    Scalar.Column _,
+                    Scalar.Parameter _,
+                    Scalar.Argument _,
+                    Scalar.Now _,
+                    Scalar.Cast _,
+                    Scalar.And _,
+                    Scalar.Or _,
+                    Scalar.Choice _,
+                    Scalar.Coalesce _,
+                    Scalar.InList _,
+                    Scalar.Subquery _,
+                    Scalar.WindowCall _,
+                    Scalar.SetResult _,
+                    Scalar.AggregateResult _ -> false;
+        };
     }
 
     /** Whether the value is the same for all rows of a statement. */
@@ -198,48 +212,26 @@ public final class Scalars {
 
     /** For EXPLAIN and for default column names. */
     public static String text(Scalar scalar) {
-        if (scalar instanceof Scalar.Constant constant) {
-            return constantText(constant);
-        }
-        if (scalar instanceof Scalar.Column column) {
-            return column.name();
-        }
-        if (scalar instanceof Scalar.Argument argument) {
-            return "outer " + argument.name();
-        }
-        if (scalar instanceof Scalar.WindowCall call) {
-            return call.name() + "(" + list(call.arguments()) + ") OVER";
-        }
-        if (scalar instanceof Scalar.Subquery subquery) {
-            return subquery.form() == Scalar.Form.VALUE
-                    ? "subquery"
-                    : subquery.form().name().toLowerCase(Locale.ROOT) + " subquery";
-        }
-        if (scalar instanceof Scalar.Parameter parameter) {
-            return "$" + (parameter.index() + 1);
-        }
-        if (scalar instanceof Scalar.Call call) {
-            return call.function().text(call.arguments());
-        }
-        if (scalar instanceof Scalar.Cast cast) {
-            return text(cast.operand()) + "::" + cast.type();
-        }
-        if (scalar instanceof Scalar.And and) {
-            return "(" + text(and.left()) + " AND " + text(and.right()) + ")";
-        }
-        if (scalar instanceof Scalar.Or or) {
-            return "(" + text(or.left()) + " OR " + text(or.right()) + ")";
-        }
-        if (scalar instanceof Scalar.Choice choice) {
-            return choiceText(choice);
-        }
-        if (scalar instanceof Scalar.Coalesce coalesce) {
-            return "coalesce(" + list(coalesce.items()) + ")";
-        }
-        if (scalar instanceof Scalar.InList in) {
-            return "(" + text(in.operand()) + " IN (" + list(in.items()) + "))";
-        }
-        return scalar instanceof Scalar.Now ? "now()" : "unique_rowid()";
+        return switch (scalar) {
+            case Scalar.Constant constant -> constantText(constant);
+            case Scalar.Column column -> column.name();
+            case Scalar.Argument argument -> "outer " + argument.name();
+            case Scalar.WindowCall call -> call.name() + "(" + list(call.arguments()) + ") OVER";
+            case Scalar.Subquery subquery ->
+                subquery.form() == Scalar.Form.VALUE
+                        ? "subquery"
+                        : subquery.form().name().toLowerCase(Locale.ROOT) + " subquery";
+            case Scalar.Parameter parameter -> "$" + (parameter.index() + 1);
+            case Scalar.Call call -> call.function().text(call.arguments());
+            case Scalar.Cast cast -> text(cast.operand()) + "::" + cast.type();
+            case Scalar.And and -> "(" + text(and.left()) + " AND " + text(and.right()) + ")";
+            case Scalar.Or or -> "(" + text(or.left()) + " OR " + text(or.right()) + ")";
+            case Scalar.Choice choice -> choiceText(choice);
+            case Scalar.Coalesce(List<Scalar> items) -> "coalesce(" + list(items) + ")";
+            case Scalar.InList in -> "(" + text(in.operand()) + " IN (" + list(in.items()) + "))";
+            case Scalar.Now _ -> "now()";
+            case Scalar.RowId _, Scalar.SetResult _, Scalar.AggregateResult _ -> "unique_rowid()";
+        };
     }
 
     private static String constantText(Scalar.Constant constant) {

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
@@ -67,22 +68,26 @@ final class FingerprintRunner {
         return cancellable(controlPlane.fingerprints(statement))
                 .flatMap(port -> {
                     Timestamp at = asOf.orElseGet(server.environment()::now);
-                    if (statement instanceof FingerprintStatement.FromVirtualCluster cluster) {
-                        Optional<Timestamp> start =
-                                cluster.start().map(written -> start(written, at));
-                        return cancellable(port.virtualCluster(cluster.target(), start, at))
-                                .map(found -> List.<Object[]>of(new Object[] {
-                                    found.name(),
-                                    start.<Object>map(SystemTime::decimal).orElse(Null.NULL),
-                                    SystemTime.decimal(at),
-                                    found.fingerprint()
-                                }));
-                    }
-                    RangeStatement.OfTable table =
-                            ((FingerprintStatement.FromTable) statement).table();
-                    return past.begin(at, work)
-                            .flatMap(then -> plans.authorized(statement, then.catalog(), work)
-                                    .flatMap(allowed -> indexes(port, table, then)));
+                    return switch (statement) {
+                        case FingerprintStatement.FromVirtualCluster cluster -> {
+                            Optional<Timestamp> start =
+                                    cluster.start().map(written -> start(written, at));
+                            yield cancellable(port.virtualCluster(cluster.target(), start, at))
+                                    .map(found -> List.<Object[]>of(new Object[] {
+                                        found.name(),
+                                        start.<Object>map(SystemTime::decimal).orElse(Null.NULL),
+                                        SystemTime.decimal(at),
+                                        found.fingerprint()
+                                    }));
+                        }
+                        case FingerprintStatement.FromTable from -> {
+                            RangeStatement.OfTable table = from.table();
+                            yield past.begin(at, work)
+                                    .flatMap(then -> plans.authorized(
+                                                    statement, then.catalog(), work)
+                                            .flatMap(allowed -> indexes(port, table, then)));
+                        }
+                    };
                 })
                 .map(rows -> StatementResult.rows(
                         columns(statement), rows, statement.tag() + " " + rows.size(), work));
@@ -104,7 +109,7 @@ final class FingerprintRunner {
         StoredTable table = new StoredTable(
                 server.tenantPrefix(),
                 IndexNames.resolve(then.catalog(), view.path(), name).table());
-        return RangeRunner.inTurn(
+        return Async.collect(
                 Stream.concat(Stream.of(table.primary()), table.secondary().stream())
                         .toList(),
                 index -> cancellable(port.rows(index.span(), then.at()))

@@ -1,6 +1,8 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.error.SqlError;
@@ -37,18 +39,21 @@ final class JobStatementRunner {
 
     Promise<StatementResult> run(JobStatement statement, StatementResult query, WorkCounters work) {
         List<Long> ids = ids(statement, query);
-        if (statement instanceof JobStatement.ControlJobs control) {
-            return bounds.awaitChange(statement.tag(), port.control(control.command(), ids))
-                    .map(done -> StatementResult.done(statement.tag() + " " + ids.size(), work));
-        }
-        if (statement instanceof JobStatement.ControlSchedules control) {
-            return bounds.awaitChange(statement.tag(), port.control(control.command(), ids))
-                    .map(count -> StatementResult.done(statement.tag() + " " + count, work));
-        }
-        return bounds.cancellation()
-                .orCancelled(shown(ids).flatMap(this::awaitFinished).flatMap(done -> shown(ids)))
-                .map(rows -> StatementResult.rows(
-                        columns(statement), rows, "SELECT " + rows.size(), work));
+        return switch (statement) {
+            case JobStatement.ControlJobs control ->
+                bounds.awaitChange(statement.tag(), port.control(control.command(), ids))
+                        .map(done ->
+                                StatementResult.done(statement.tag() + " " + ids.size(), work));
+            case JobStatement.ControlSchedules control ->
+                bounds.awaitChange(statement.tag(), port.control(control.command(), ids))
+                        .map(count -> StatementResult.done(statement.tag() + " " + count, work));
+            case JobStatement.AwaitJobs _ ->
+                bounds.cancellation()
+                        .orCancelled(
+                                shown(ids).flatMap(this::awaitFinished).flatMap(done -> shown(ids)))
+                        .map(rows -> StatementResult.rows(
+                                columns(statement), rows, "SELECT " + rows.size(), work));
+        };
     }
 
     /** NULLs are skipped, as in CockroachDB. */
@@ -77,11 +82,7 @@ final class JobStatementRunner {
                         .toList());
     }
 
-    private Promise<?> awaitFinished(List<Object[]> jobs) {
-        Promise<?> all = Promise.done();
-        for (Object[] job : jobs) {
-            all = all.flatMap(previous -> port.awaitFinished((Long) job[0]).unit());
-        }
-        return all;
+    private Promise<Unit> awaitFinished(List<Object[]> jobs) {
+        return Async.each(jobs, job -> port.awaitFinished((Long) job[0]));
     }
 }

@@ -7,7 +7,6 @@ import static io.biplane.sql.privilege.ObjectPrivilege.SELECT;
 import static io.biplane.sql.privilege.ObjectPrivilege.USAGE;
 import static io.biplane.sql.privilege.ObjectPrivilege.ZONECONFIG;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
@@ -125,51 +124,62 @@ record ObjectRules(
     }
 
     void check(Statement.Schema statement) {
-        if (statement instanceof Statement.CreateTable create) {
-            checkCreate(create.name());
-            checkReferences(create.constraints());
-        } else if (statement instanceof Statement.DropTable drop) {
-            checkDrop(ObjectType.TABLE, drop.names());
-        } else if (statement instanceof ObjectStatement object) {
-            check(object);
-        } else if (statement instanceof TableChange change) {
-            TableChanges.targets(change, catalog, path).forEach(table -> check(change, table));
-        } else if (statement instanceof Statement.DropDatabase drop) {
-            catalog.database(drop.name().text()).ifPresent(dropped -> {
-                Securable.of(dropped).require(user, DROP);
-                catalog.tables(dropped.id()).forEach(this::checkDrop);
-            });
-        } else if (statement instanceof Statement.ShowCreateTable show) {
-            table(show.name()).ifPresent(table -> table.requireAny(user));
-        } else if (statement instanceof Statement.ShowConstraints show) {
-            table(show.name()).ifPresent(table -> table.requireAny(user));
-        } else if (statement instanceof Statement.ShowColumns show) {
-            table(show.name()).ifPresent(table -> table.requireAny(user));
-        } else if (!(statement
-                        instanceof Statement.CreateDatabase // needs the system privilege CREATEDB
-                || statement instanceof PrivilegeStatement // checks grant options and owners itself
-                || statement instanceof Statement.ShowTables // lists what is visible
-                || statement instanceof Statement.ShowDatabases)) {
-            throw InvariantViolation.noCase(statement);
+        switch (statement) {
+            case Statement.CreateTable create -> {
+                checkCreate(create.name());
+                checkReferences(create.constraints());
+            }
+            case Statement.DropTable drop -> checkDrop(ObjectType.TABLE, drop.names());
+            case ObjectStatement object -> check(object);
+            case TableChange change ->
+                TableChanges.targets(change, catalog, path).forEach(table -> check(change, table));
+            case Statement.DropDatabase drop ->
+                catalog.database(drop.name().text()).ifPresent(dropped -> {
+                    Securable.of(dropped).require(user, DROP);
+                    catalog.tables(dropped.id()).forEach(this::checkDrop);
+                });
+            case Statement.ShowCreateTable(Query.TableName name) ->
+                table(name).ifPresent(table -> table.requireAny(user));
+            case Statement.ShowConstraints(Query.TableName name) ->
+                table(name).ifPresent(table -> table.requireAny(user));
+            case Statement.ShowColumns(Query.TableName name) ->
+                table(name).ifPresent(table -> table.requireAny(user));
+            case Statement.CreateDatabase _ -> {} // needs the system privilege CREATEDB
+            case PrivilegeStatement _ -> {} // checks grant options and owners itself
+            case Statement.ShowTables _, Statement.ShowDatabases _ -> {} // lists what is visible
         }
     }
 
     private void check(TableChange change, TableDescriptor table) {
-        if (change instanceof TableChange.Truncate) {
-            of(table).require(user, DROP);
-        } else if (change instanceof TableChange.RenameTable) {
-            checkDrop(table);
-            schemaOf(table).require(user, CREATE);
-        } else {
-            of(table).require(user, CREATE);
+        switch (change) {
+            case TableChange.Truncate _ -> of(table).require(user, DROP);
+            case TableChange.RenameTable _ -> {
+                checkDrop(table);
+                schemaOf(table).require(user, CREATE);
+            }
+            case Statement.CreateIndex _,
+                    Statement.DropIndex _,
+                    TableChange.Alter _,
+                    TableChange.RenameIndex _ -> of(table).require(user, CREATE);
         }
         if (change instanceof TableChange.Alter alter) {
             for (TableChange.Action action : alter.actions()) {
-                if (action instanceof TableChange.AddColumn add) {
-                    checkReferences(add.constraints());
-                    add.column().defaultValue().ifPresent(this::checkSequences);
-                } else if (action instanceof TableChange.AddConstraint add) {
-                    checkReferences(List.of(add.constraint()));
+                switch (action) {
+                    case TableChange.AddColumn add -> {
+                        checkReferences(add.constraints());
+                        add.column().defaultValue().ifPresent(this::checkSequences);
+                    }
+                    case TableChange.AddConstraint add ->
+                        checkReferences(List.of(add.constraint()));
+                    case TableChange.DropColumn _,
+                            TableChange.RenameColumn _,
+                            TableChange.SetDefault _,
+                            TableChange.SetNotNull _,
+                            TableChange.DropNotNull _,
+                            TableChange.SetType _,
+                            TableChange.DropConstraint _,
+                            TableChange.RenameConstraint _,
+                            TableChange.ValidateConstraint _ -> {}
                 }
             }
         }
@@ -184,47 +194,52 @@ record ObjectRules(
     }
 
     private void check(ObjectStatement statement) {
-        if (statement instanceof ObjectStatement.CreateView create) {
-            checkCreate(create.name());
-            Views.define(create.query(), catalog, path, TextSettings.DEFAULT).reads().stream()
-                    .filter(source -> !source.isSystem() && source.info().type().isRelation())
-                    .forEach(source -> require(source, SELECT));
-            TableNames.ofNew(catalog, path, create.name())
-                    .flatMap(catalog::table)
-                    .filter(any -> create.isOrReplace())
-                    .ifPresent(this::checkDrop);
-        } else if (statement instanceof ObjectStatement.Create create) {
-            checkCreate(create.name());
-            if (create instanceof ObjectStatement.CreateSequence sequence) {
-                checkOwnedBy(sequence.options());
+        switch (statement) {
+            case ObjectStatement.CreateView create -> {
+                checkCreate(create.name());
+                Views.define(create.query(), catalog, path, TextSettings.DEFAULT).reads().stream()
+                        .filter(source ->
+                                !source.isSystem() && source.info().type().isRelation())
+                        .forEach(source -> require(source, SELECT));
+                TableNames.ofNew(catalog, path, create.name())
+                        .flatMap(catalog::table)
+                        .filter(any -> create.isOrReplace())
+                        .ifPresent(this::checkDrop);
             }
-        } else if (statement instanceof ObjectStatement.CreateSchema create) {
-            catalog.database(TableNames.ofSchema(create.name(), path.database()).database())
-                    .ifPresent(parent -> Securable.of(parent).require(user, CREATE));
-            create.owner()
-                    .filter(owner -> !user.isAdmin() && !user.inherits(owner))
-                    .ifPresent(owner -> {
-                        throw new SqlException(
-                                SqlState.INSUFFICIENT_PRIVILEGE,
-                                "must be member of role \"" + owner + "\"");
-                    });
-        } else if (statement instanceof ObjectStatement.AlterSequence alter) {
-            find(ObjectType.SEQUENCE, alter.name())
-                    .ifPresent(sequence -> require(sequence, CREATE));
-            checkOwnedBy(alter.options());
-        } else if (statement instanceof ObjectStatement.AddValue add) {
-            find(ObjectType.TYPE, add.name()).ifPresent(type -> of(type).requireOwner(user));
-        } else if (statement instanceof ObjectStatement.Rename rename) {
-            find(rename.type(), rename.name()).ifPresent(object -> {
-                checkDrop(object);
-                schemaOf(object).require(user, CREATE);
-            });
-        } else if (statement instanceof ObjectStatement.Drop drop) {
-            checkDrop(drop.type(), drop.names());
-        } else if (statement instanceof ObjectStatement.Comment comment) {
-            CommentTarget.of(comment, catalog, path).object().requireOwner(user);
-        } else if (!(statement instanceof ObjectStatement.Show)) { // lists what is visible
-            throw InvariantViolation.noCase(statement);
+            case ObjectStatement.CreateSequence create -> {
+                checkCreate(create.name());
+                checkOwnedBy(create.options());
+            }
+            case ObjectStatement.CreateEnum create -> checkCreate(create.name());
+            case ObjectStatement.CreateTableAs create -> checkCreate(create.name());
+            case ObjectStatement.CreateSchema create -> {
+                catalog.database(TableNames.ofSchema(create.name(), path.database())
+                                .database())
+                        .ifPresent(parent -> Securable.of(parent).require(user, CREATE));
+                create.owner()
+                        .filter(owner -> !user.isAdmin() && !user.inherits(owner))
+                        .ifPresent(owner -> {
+                            throw new SqlException(
+                                    SqlState.INSUFFICIENT_PRIVILEGE,
+                                    "must be member of role \"" + owner + "\"");
+                        });
+            }
+            case ObjectStatement.AlterSequence alter -> {
+                find(ObjectType.SEQUENCE, alter.name())
+                        .ifPresent(sequence -> require(sequence, CREATE));
+                checkOwnedBy(alter.options());
+            }
+            case ObjectStatement.AddValue add ->
+                find(ObjectType.TYPE, add.name()).ifPresent(type -> of(type).requireOwner(user));
+            case ObjectStatement.Rename rename ->
+                find(rename.type(), rename.name()).ifPresent(object -> {
+                    checkDrop(object);
+                    schemaOf(object).require(user, CREATE);
+                });
+            case ObjectStatement.Drop drop -> checkDrop(drop.type(), drop.names());
+            case ObjectStatement.Comment comment ->
+                CommentTarget.of(comment, catalog, path).object().requireOwner(user);
+            case ObjectStatement.Show _ -> {} // lists what is visible
         }
     }
 
@@ -264,33 +279,27 @@ record ObjectRules(
     }
 
     void check(RangeStatement statement) {
-        if (statement instanceof RangeStatement.Split split) {
-            of(split.points().relation()).require(user, INSERT);
-        } else if (statement instanceof RangeStatement.Unsplit unsplit) {
-            of(unsplit.points().relation()).require(user, INSERT);
-        } else if (statement instanceof RangeStatement.UnsplitAll all) {
-            of(all.relation()).require(user, INSERT);
-        } else if (statement instanceof RangeStatement.Scatter scatter) {
-            of(scatter.relation()).require(user, INSERT);
-        } else if (statement instanceof RangeStatement.Show show) {
-            of(show.target()).require(user, ZONECONFIG);
-        } else if (statement instanceof FingerprintStatement.FromTable from) {
-            of(from.table()).require(user, SELECT);
-        } else if (statement instanceof ZoneStatement.Change change) {
-            change.target()
-                    .ifPresentOrElse(
-                            target -> of(target).require(user, ZONECONFIG, CREATE),
-                            () -> requireAdmin(statement));
-        } else if (statement instanceof ZoneStatement.ShowOne show) {
-            show.target()
-                    .ifPresentOrElse(
-                            target -> of(target).requireAny(user), () -> requireAdmin(statement));
-        } else if (statement instanceof RangeStatement.Relocate
-                || statement instanceof ZoneStatement.ShowAll) {
-            requireAdmin(statement);
-        } else if (!(statement instanceof FingerprintStatement.FromVirtualCluster)) {
-            // That one needs the system privilege MANAGEVIRTUALCLUSTER.
-            throw InvariantViolation.noCase(statement);
+        switch (statement) {
+            case RangeStatement.Split split -> of(split.points().relation()).require(user, INSERT);
+            case RangeStatement.Unsplit(Statement.SplitPoints points) ->
+                of(points.relation()).require(user, INSERT);
+            case RangeStatement.UnsplitAll all -> of(all.relation()).require(user, INSERT);
+            case RangeStatement.Scatter scatter -> of(scatter.relation()).require(user, INSERT);
+            case RangeStatement.Show show -> of(show.target()).require(user, ZONECONFIG);
+            case FingerprintStatement.FromTable from -> of(from.table()).require(user, SELECT);
+            case ZoneStatement.Change change ->
+                change.target()
+                        .ifPresentOrElse(
+                                target -> of(target).require(user, ZONECONFIG, CREATE),
+                                () -> requireAdmin(statement));
+            case ZoneStatement.ShowOne show ->
+                show.target()
+                        .ifPresentOrElse(
+                                target -> of(target).requireAny(user),
+                                () -> requireAdmin(statement));
+            case RangeStatement.Relocate _, ZoneStatement.ShowAll _ -> requireAdmin(statement);
+            // Needs the system privilege MANAGEVIRTUALCLUSTER.
+            case FingerprintStatement.FromVirtualCluster _ -> {}
         }
     }
 
@@ -351,13 +360,14 @@ record ObjectRules(
     }
 
     private Securable of(RangeStatement.Target target) {
-        if (target instanceof RangeStatement.Relation relation) {
-            return of(IndexNames.resolve(catalog, path, relation).table());
-        }
-        Query.Name name = ((RangeStatement.OfDatabase) target)
-                .name()
-                .orElse(new Query.Name(path.database(), 0));
-        return Securable.of(current(TableNames.database(catalog, name)));
+        return switch (target) {
+            case RangeStatement.Relation relation ->
+                of(IndexNames.resolve(catalog, path, relation).table());
+            case RangeStatement.OfDatabase database -> {
+                Query.Name name = (database).name().orElse(new Query.Name(path.database(), 0));
+                yield Securable.of(current(TableNames.database(catalog, name)));
+            }
+        };
     }
 
     /** Every use of a table needs USAGE on its schema. */

@@ -124,11 +124,6 @@ public final class PlanCache {
         plans.put(new PlanKey(text, database, declared), plan);
     }
 
-    /** Number of plans held. */
-    public int size() {
-        return plans.size();
-    }
-
     /** Forgets everything: the state of a server that has just started. */
     public void clear() {
         statements.clear();

@@ -1,13 +1,19 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.StatusPort;
+import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Isolation;
+import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -290,24 +296,24 @@ final class QueryRunner {
     }
 
     /** Reads the system tables of the plan whose rows are stored in the cluster. */
-    private Promise<?> fetch(PhysicalPlan plan, CatalogSnapshot catalog) {
+    private Promise<Unit> fetch(PhysicalPlan plan, CatalogSnapshot catalog) {
         Promise<?> users = plan.tables().contains(CatalogTables.users())
                 ? bounds.cancellation().orCancelled(controlPlane.users())
                 : Promise.done();
-        Promise<Unit> all = users.flatMap(known -> fetch(
+        return users.flatMap(known -> fetch(
                         plan, CatalogTables.jobs(), () -> controlPlane.jobs().jobs()))
                 .flatMap(done -> fetch(
                         plan,
                         CatalogTables.schedules(),
                         () -> controlPlane.jobs().schedules()))
-                .flatMap(done -> fetch(plan, CatalogTables.locks(), () -> lockRows(catalog)));
-        for (StatusPort.Table table : StatusPort.Table.values()) {
-            all = all.flatMap(done -> fetch(
-                    plan,
-                    CatalogTables.find(table.schema(), table.tableName()).orElseThrow(),
-                    () -> controlPlane.status().rows(table)));
-        }
-        return all;
+                .flatMap(done -> fetch(plan, CatalogTables.locks(), () -> lockRows(catalog)))
+                .andThen(() -> Async.each(
+                        List.of(StatusPort.Table.values()),
+                        table -> fetch(
+                                plan,
+                                CatalogTables.find(table.schema(), table.tableName())
+                                        .orElseThrow(),
+                                () -> controlPlane.status().rows(table))));
     }
 
     private Promise<List<Object[]>> lockRows(CatalogSnapshot catalog) {
@@ -409,15 +415,9 @@ final class QueryRunner {
 
     private static Promise<PlanExecutor.Outcome> execute(
             PhysicalPlan.Action action, ExecContext context) {
-        Promise<PlanExecutor.Outcome> run;
-        try {
-            run = action instanceof PhysicalPlan.Read read
-                    ? PlanExecutor.execute(read, context)
-                    : ChangeExecutor.execute(action, context);
-        } catch (SqlException failure) {
-            run = Promise.failed(failure.error());
-        }
-        return context.run().resources().paid(run);
+        return context.run()
+                .resources()
+                .paid(Promise.of(() -> ChangeExecutor.execute(action, context)));
     }
 
     private SqlError commitError(PhysicalPlan plan, CommitResult result) {
@@ -466,16 +466,21 @@ final class QueryRunner {
     }
 
     private static String verb(Statement statement) {
-        if (statement instanceof Statement.WithChanges with) {
-            return verb(with.body());
-        }
-        if (statement instanceof Statement.Insert) {
-            return "INSERT";
-        }
-        if (statement instanceof Statement.Update) {
-            return "UPDATE";
-        }
-        return statement instanceof Statement.Delete ? "DELETE" : "SELECT";
+        return switch (statement) {
+            case Statement.WithChanges with -> verb(with.body());
+            case Statement.Insert _ -> "INSERT";
+            case Statement.Update _ -> "UPDATE";
+            case Statement.Delete _ -> "DELETE";
+            case Statement.Select _,
+                    Statement.SplitPoints _,
+                    Statement.Schema _,
+                    Statement.Session _,
+                    ControlStatement _,
+                    JobStatement _,
+                    StatusStatement _,
+                    RangeStatement _,
+                    RecoveryStatement _ -> "SELECT";
+        };
     }
 
     private static StatementResult result(

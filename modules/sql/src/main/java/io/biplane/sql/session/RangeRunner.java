@@ -1,6 +1,8 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -74,30 +76,28 @@ final class RangeRunner {
 
     /** The query within a statement, if it has one. */
     static Optional<Statement.SplitPoints> points(RangeStatement statement) {
-        if (statement instanceof RangeStatement.Split split) {
-            return Optional.of(split.points());
-        }
-        return statement instanceof RangeStatement.Unsplit unsplit
-                ? Optional.of(unsplit.points())
-                : Optional.empty();
+        return switch (statement) {
+            case RangeStatement.Split(Statement.SplitPoints points) -> Optional.of(points);
+            case RangeStatement.Unsplit(Statement.SplitPoints points) -> Optional.of(points);
+            case FingerprintStatement _,
+                    RangeStatement.Relocate _,
+                    RangeStatement.Scatter _,
+                    RangeStatement.Show _,
+                    RangeStatement.UnsplitAll _,
+                    ZoneStatement _ -> Optional.empty();
+        };
     }
 
     static List<ResultColumn> columns(RangeStatement statement) {
-        if (statement instanceof FingerprintStatement fingerprints) {
-            return FingerprintRunner.columns(fingerprints);
-        }
-        if (statement instanceof ZoneStatement zone) {
-            return ZoneRunner.columns(zone);
-        }
-        if (statement instanceof RangeStatement.Relocate) {
-            return RangeRows.RELOCATE;
-        }
-        if (statement instanceof RangeStatement.Show show) {
-            return RangeRows.showColumns(show.hasDetails());
-        }
-        return statement instanceof RangeStatement.Split
-                ? RangeRows.SPLIT
-                : RangeRows.KEY_AND_LABEL;
+        return switch (statement) {
+            case FingerprintStatement fingerprints -> FingerprintRunner.columns(fingerprints);
+            case ZoneStatement zone -> ZoneRunner.columns(zone);
+            case RangeStatement.Relocate _ -> RangeRows.RELOCATE;
+            case RangeStatement.Show show -> RangeRows.showColumns(show.hasDetails());
+            case RangeStatement.Split _ -> RangeRows.SPLIT;
+            case RangeStatement.Scatter _, RangeStatement.Unsplit _, RangeStatement.UnsplitAll _ ->
+                RangeRows.KEY_AND_LABEL;
+        };
     }
 
     Promise<StatementResult> run(RangeStatement statement, Points points, WorkCounters work) {
@@ -129,27 +129,22 @@ final class RangeRunner {
     private record Scope(RangePort ranges, CatalogSnapshot catalog, Points points) {}
 
     private Promise<List<Object[]>> rows(RangeStatement statement, Scope scope) {
-        if (statement instanceof RangeStatement.Show show) {
-            return show(show, scope);
-        }
-        if (statement instanceof RangeStatement.Split split) {
-            return split(split.points(), scope);
-        }
-        if (statement instanceof RangeStatement.Unsplit unsplit) {
-            return unsplit(unsplit.points(), scope);
-        }
-        if (statement instanceof RangeStatement.UnsplitAll all) {
-            return unsplitAll(all.relation(), scope);
-        }
-        if (statement instanceof RangeStatement.Scatter scatter) {
-            return scatter(scatter.relation(), scope);
-        }
-        RangeStatement.Relocate move = (RangeStatement.Relocate) statement;
-        return bounds.awaitChange(
-                        "the relocation",
-                        scope.ranges().relocate(move.range(), move.from(), move.to()))
-                .map(start -> List.<Object[]>of(
-                        new Object[] {(long) move.range(), labels(scope).full(start), "ok"}));
+        return switch (statement) {
+            case RangeStatement.Show show -> show(show, scope);
+            case RangeStatement.Split(Statement.SplitPoints points) -> split(points, scope);
+            case RangeStatement.Unsplit(Statement.SplitPoints points) -> unsplit(points, scope);
+            case RangeStatement.UnsplitAll all -> unsplitAll(all.relation(), scope);
+            case RangeStatement.Scatter scatter -> scatter(scatter.relation(), scope);
+            case RangeStatement.Relocate move ->
+                bounds.awaitChange(
+                                "the relocation",
+                                scope.ranges().relocate(move.range(), move.from(), move.to()))
+                        .map(start -> List.<Object[]>of(
+                                new Object[] {(long) move.range(), labels(scope).full(start), "ok"
+                                }));
+            case FingerprintStatement _, ZoneStatement _ ->
+                throw new InvariantViolation("another runner has " + statement);
+        };
     }
 
     private Promise<List<Object[]>> scatter(RangeStatement.Relation relation, Scope scope) {
@@ -157,7 +152,7 @@ final class RangeRunner {
         Span span = relation instanceof RangeStatement.OfTable ? span(index.table()) : index.span();
         KeyLabels labels = labels(scope);
         return cancellable(scope.ranges().list(span))
-                .flatMap(ranges -> inTurn(
+                .flatMap(ranges -> Async.collect(
                         ranges.stream().map(range -> range.span().start()).toList(),
                         start -> bounds.awaitChange(
                                         "the scatter", scope.ranges().scatter(start))
@@ -175,7 +170,7 @@ final class RangeRunner {
                         "SPLIT AT: expiration time should be greater than or equal to current time",
                         points.expiration().map(Expr::position).orElse(0));
             }
-            return inTurn(
+            return Async.collect(
                     found,
                     point -> bounds.awaitChange(
                                     "the split",
@@ -225,7 +220,7 @@ final class RangeRunner {
     }
 
     private Promise<List<Object[]>> unsplit(List<Key> keys, KeyLabels labels, Scope scope) {
-        return inTurn(
+        return Async.collect(
                 keys,
                 key -> bounds.awaitChange("the unsplit", scope.ranges().unsplit(key))
                         .map(done -> RangeRows.keyAndLabel(key, labels.full(key))));
@@ -298,7 +293,7 @@ final class RangeRunner {
                 Collections.min(spans, byStart).start(),
                 Collections.max(spans, byStart).end());
         return cancellable(scope.ranges().list(all))
-                .flatMap(ranges -> inTurn(
+                .flatMap(ranges -> Async.collect(
                         ranges.stream()
                                 .filter(range -> spans.stream().anyMatch(range.span()::overlaps))
                                 .toList(),
@@ -329,14 +324,5 @@ final class RangeRunner {
 
     private <T> Promise<T> cancellable(Promise<T> promise) {
         return bounds.cancellation().orCancelled(promise);
-    }
-
-    /** One row for each item. The next item is begun when the row before it is there. */
-    static <T, R> Promise<List<R>> inTurn(List<T> items, Function<T, Promise<R>> row) {
-        Promise<List<R>> rows = Promise.ready(new ArrayList<>());
-        for (T item : items) {
-            rows = rows.flatMap(done -> row.apply(item).then(done::add).map(added -> done));
-        }
-        return rows;
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Runs statements on tables, within the session's transaction or in one of their own. */
@@ -155,7 +157,12 @@ final class SchemaRunner {
     private Promise<StatementResult> change(
             Statement.Schema statement, Optional<TransactionScope.Open> open, WorkCounters work) {
         if (open.isEmpty()) {
-            return attempt(statement, 0, work);
+            return retried(number -> {
+                if (number > 0) {
+                    work.addRetry();
+                }
+                return attempt(statement, number, work);
+            });
         }
         KvTransaction kv = new CountingTransaction(
                 transaction.nextStatement(variables.lockTimeoutNanos()), bounds.resources(work));
@@ -224,37 +231,23 @@ final class SchemaRunner {
         KvTransaction kv = new CountingTransaction(
                 connection.begin(TxnOptions.implicit(false, number)), bounds.resources(work));
         SchemaStatements statements = new SchemaStatements(server.catalogStore(), new TreeSet<>());
-        Promise<Buffered> changing;
-        try {
-            changing = authorized(statements, statement, kv);
-        } catch (SqlException failure) {
-            changing = Promise.failed(failure.error());
-        }
-        Promise<Buffered> running = changing.recover(SqlError.class, error -> {
-            kv.rollback();
-            return Promise.failed(error);
-        });
+        Promise<Buffered> running = Promise.of(() -> authorized(statements, statement, kv))
+                .recover(SqlError.class, error -> {
+                    kv.rollback();
+                    return Promise.failed(error);
+                });
         return running.flatMap(buffered -> {
-                    if (buffered.outcome() instanceof TableChanges.Blocked blocked) {
-                        kv.rollback();
-                        return waitBehind(blocked).map(waited -> Optional.<StatementResult>empty());
-                    }
-                    return bounds.awaitChange(
-                            SCHEMA_CHANGE,
-                            commit(kv)
-                                    .flatMap(stored -> buffered.outcome()
-                                                    instanceof TableChanges.Pending pending
-                                            ? complete(pending)
-                                            : controlPlane.tellOfTables(
-                                                    isReplacing(statement, buffered)))
-                                    .map(over -> Optional.of(
-                                            StatementResult.done(buffered.tag(), work))));
-                })
-                .recover(
-                        SqlError.class,
-                        error -> retryOrFail(statement, number, error, work).map(Optional::of))
-                .flatMap(result -> result.map(Promise::ready)
-                        .orElseGet(() -> attempt(statement, number, work)));
+            if (buffered.outcome() instanceof TableChanges.Blocked blocked) {
+                kv.rollback();
+                return waitBehind(blocked).andThen(() -> attempt(statement, number, work));
+            }
+            Promise<Unit> published = commit(kv)
+                    .andThen(() -> buffered.outcome() instanceof TableChanges.Pending pending
+                            ? complete(pending)
+                            : controlPlane.tellOfTables(isReplacing(statement, buffered)));
+            return bounds.awaitChange(SCHEMA_CHANGE, published)
+                    .map(_ -> StatementResult.done(buffered.tag(), work));
+        });
     }
 
     /** The changes of one table run one after another. */
@@ -323,18 +316,13 @@ final class SchemaRunner {
      */
     Promise<Unit> endLeasesOn(List<QualifiedName> names) {
         return bounds.cancellation()
-                .orCancelled(markUnleasable(names, 0)
+                .orCancelled(retried(number -> markUnleasable(names, number))
                         .flatMap(any -> any ? controlPlane.awaitLeases() : Promise.done()));
     }
 
     private Promise<Boolean> markUnleasable(List<QualifiedName> names, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
-        return commitAfter(server.catalogStore().markUnleasable(kv, names), kv)
-                .recover(
-                        SqlError.class,
-                        error -> mayRetry(number, error)
-                                ? markUnleasable(names, number + 1)
-                                : Promise.failed(error));
+        return commitAfter(server.catalogStore().markUnleasable(kv, names), kv);
     }
 
     /** Commits once {@code change} is buffered, or rolls back if that fails. */
@@ -346,26 +334,32 @@ final class SchemaRunner {
                 .flatMap(value -> commit(kv).map(stored -> value));
     }
 
-    private boolean mayRetry(int number, SqlError error) {
-        return error.isRetryable()
-                && number < variables.number(SessionVariables.AUTOMATIC_RETRIES)
-                && transaction.state() != SessionState.CLOSED;
-    }
-
-    private Promise<StatementResult> retryOrFail(
-            Statement.Schema statement, int number, SqlError error, WorkCounters work) {
-        if (!mayRetry(number, error)) {
-            return Promise.failed(error);
-        }
-        work.addRetry();
-        return attempt(statement, number + 1, work);
+    /** @param attempt is told the number of earlier ones */
+    private <T> Promise<T> retried(IntFunction<Promise<T>> attempt) {
+        return Async.retry(
+                Math.clamp(
+                        1L + variables.number(SessionVariables.AUTOMATIC_RETRIES),
+                        1,
+                        Integer.MAX_VALUE),
+                SqlError.class,
+                error -> error.isRetryable() && transaction.state() != SessionState.CLOSED,
+                number -> attempt.apply(number - 1));
     }
 
     private Promise<StatementResult> show(Statement.Schema statement, WorkCounters work) {
-        boolean isList = statement instanceof Statement.ShowTables
-                || statement instanceof Statement.ShowDatabases
-                || statement instanceof ObjectStatement
-                || statement instanceof PrivilegeStatement;
+        boolean isList = switch (statement) {
+            case Statement.ShowTables _,
+                    Statement.ShowDatabases _,
+                    ObjectStatement _,
+                    PrivilegeStatement _ -> true;
+            case Statement.ShowCreateTable _,
+                    Statement.ShowColumns _,
+                    Statement.ShowConstraints _,
+                    Statement.CreateTable _,
+                    Statement.DropTable _,
+                    Statement.DatabaseChange _,
+                    TableChange _ -> false;
+        };
         if (isList && transaction.changedCatalog().isEmpty()) {
             server.catalogCache().invalidate();
         }

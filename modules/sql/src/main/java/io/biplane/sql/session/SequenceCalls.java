@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectType;
@@ -140,26 +141,23 @@ final class SequenceCalls {
             track.used = 0;
         }
         KvSavepoint start = place.orElseThrow().kv().savepoint();
-        Promise<T> running;
-        try {
-            running = execution.get();
-        } catch (SqlException failure) {
-            running = Promise.failed(failure.error());
-        }
-        return running.then(result -> start.release()).recover(SqlError.class, error -> {
-            Optional<Supplier<Promise<?>>> fetch = lacking.filter(any -> !writes.isAbandoned());
-            lacking = Optional.empty();
-            fetch.ifPresent(any -> start.rollBack());
-            start.release();
-            return fetch.isEmpty()
-                    ? Promise.failed(error)
-                    : fetch.get().get().flatMap(done -> {
-                        if (writes.isAbandoned()) {
-                            throw SqlSession.CLOSED.toException();
-                        }
-                        return execute(execution);
-                    });
-        });
+        return Promise.of(execution)
+                .then(result -> start.release())
+                .recover(SqlError.class, error -> {
+                    Optional<Supplier<Promise<?>>> fetch =
+                            lacking.filter(any -> !writes.isAbandoned());
+                    lacking = Optional.empty();
+                    fetch.ifPresent(any -> start.rollBack());
+                    start.release();
+                    return fetch.isEmpty()
+                            ? Promise.failed(error)
+                            : fetch.get().get().flatMap(done -> {
+                                if (writes.isAbandoned()) {
+                                    throw SqlSession.CLOSED.toException();
+                                }
+                                return execute(execution);
+                            });
+                });
     }
 
     private SqlException lacks(Supplier<Promise<?>> fetch) {
@@ -174,11 +172,7 @@ final class SequenceCalls {
         }
         view.sequences().remember(latest.get());
         latest = Optional.empty();
-        Promise<Unit> all = Promise.done();
-        for (Track track : tracks.values()) {
-            all = all.flatMap(done -> finish(track).unit());
-        }
-        return all;
+        return Async.each(List.copyOf(tracks.values()), this::finish);
     }
 
     private Promise<?> finish(Track track) {

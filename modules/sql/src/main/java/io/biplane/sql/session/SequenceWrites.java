@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.SequenceState;
@@ -69,7 +70,16 @@ final class SequenceWrites {
             KvTransaction own, StoredTable sequence, UnaryOperator<SequenceState> change) {
         return isBufferedBy(own, sequence)
                 ? SequenceRows.change(own, sequence, change)
-                : attempt(sequence, change, 0);
+                : Async.retry(
+                        1 + ATTEMPTS_MAX,
+                        SqlError.class,
+                        this::isTransient,
+                        number -> attempt(sequence, change, number - 1));
+    }
+
+    private boolean isTransient(SqlError error) {
+        return !isAbandoned
+                && (error.isRetryable() || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN);
     }
 
     private Promise<SequenceState> attempt(
@@ -90,13 +100,6 @@ final class SequenceWrites {
                         });
                         return state;
                     });
-                })
-                .recover(SqlError.class, error -> {
-                    boolean isTransient = error.isRetryable()
-                            || error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN;
-                    return isTransient && !isAbandoned && number < ATTEMPTS_MAX
-                            ? attempt(sequence, change, number + 1)
-                            : Promise.failed(error);
                 });
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
@@ -48,7 +49,7 @@ final class SessionChangeHost implements ChangeHost {
 
     @Override
     public Promise<Unit> step(Progress progress, Function<KvTransaction, Promise<Unit>> writes) {
-        return retried(writes, 0).then(stored -> isPublished |= progress.isPublished());
+        return retried(writes).then(stored -> isPublished |= progress.isPublished());
     }
 
     @Override
@@ -70,16 +71,15 @@ final class SessionChangeHost implements ChangeHost {
 
     @Override
     public <T> Promise<T> read(Function<KvTransaction, Promise<T>> body) {
-        return retried(body, 0);
+        return retried(body);
     }
 
-    private <T> Promise<T> retried(Function<KvTransaction, Promise<T>> body, int attempt) {
-        return write(TxnPriority.NORMAL, body)
-                .recover(
-                        SqlError.class,
-                        error -> error.isRetryable() && open.isEmpty() && attempt < RETRIES_MAX
-                                ? retried(body, attempt + 1)
-                                : Promise.failed(error));
+    private <T> Promise<T> retried(Function<KvTransaction, Promise<T>> body) {
+        return Async.retry(
+                1 + RETRIES_MAX,
+                SqlError.class,
+                error -> error.isRetryable() && open.isEmpty(),
+                _ -> write(TxnPriority.NORMAL, body));
     }
 
     @Override

@@ -43,26 +43,22 @@ final class SettingStatements {
                 : Optional.empty();
     }
 
-    StatementResult set(Statement statement, WorkCounters work) {
-        if (statement instanceof Statement.ResetAll) {
-            variables.resetAll(scope(false));
-            return StatementResult.done("RESET", work);
+    StatementResult set(Statement.Setting statement, WorkCounters work) {
+        switch (statement) {
+            case Statement.ResetAll _ -> variables.resetAll(scope(false));
+            case Statement.SetTransaction set when set.isForSession() -> setDefaults(set.modes());
+            case Statement.SetTransaction set -> setModes(set.modes(), set.position());
+            case Statement.SetVariable set
+            when set.value().isPresent() ->
+                set(set.variable(), set.value().get(), scope(set.isLocal()));
+            case Statement.SetVariable set -> variables.reset(set.variable(), scope(set.isLocal()));
         }
-        if (statement instanceof Statement.SetTransaction set) {
-            if (set.isForSession()) {
-                setDefaults(set.modes());
-            } else {
-                setModes(set.modes(), set.position());
-            }
-            return StatementResult.done("SET", work);
-        }
-        Statement.SetVariable set = (Statement.SetVariable) statement;
-        if (set.value().isPresent()) {
-            set(set.variable(), set.value().get(), scope(set.isLocal()));
-            return StatementResult.done("SET", work);
-        }
-        variables.reset(set.variable(), scope(set.isLocal()));
-        return StatementResult.done(set.isLocal() ? "SET" : "RESET", work);
+        boolean isReset = switch (statement) {
+            case Statement.ResetAll _ -> true;
+            case Statement.SetTransaction _ -> false;
+            case Statement.SetVariable set -> set.value().isEmpty() && !set.isLocal();
+        };
+        return StatementResult.done(isReset ? "RESET" : "SET", work);
     }
 
     /** As {@code set_config} does: the rest of its statement may still fail, and undo it. */

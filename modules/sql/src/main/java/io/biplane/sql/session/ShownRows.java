@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
@@ -33,7 +34,7 @@ final class ShownRows {
             Function<Statement, Promise<StatementResult>> run) {
         TreeMap<String, Query.Shown> distinct = new TreeMap<>();
         sources.forEach(source -> distinct.putIfAbsent(source.text(), source));
-        return RangeRunner.inTurn(
+        return Async.collect(
                         List.copyOf(distinct.values()),
                         source ->
                                 run.apply(source.statement()).map(result -> table(source, result)))

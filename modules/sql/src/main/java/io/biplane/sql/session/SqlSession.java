@@ -154,25 +154,23 @@ public final class SqlSession {
     private Promise<StatementDescription> describe(
             PreparedStatements.Prepared prepared, WorkCounters work) {
         Statement statement = prepared.parsed().statement();
-        if (statement instanceof Statement.Declare declare) {
-            return runner.describe(Cursors.query(declare, prepared), work)
-                    .map(query -> new StatementDescription(query.parameterTypes(), List.of()));
-        }
-        if (statement instanceof Statement.Fetch fetch) {
-            return Promise.ready(
-                    new StatementDescription(List.of(), view.cursors().columns(fetch)));
-        }
-        if (statement instanceof Statement.ShowVariable show) {
-            return Promise.ready(
-                    StatementRunner.described(SettingStatements.show(show, variables, work)));
-        }
-        if (statement instanceof Statement.Execute execute) {
-            PreparedStatements.Prepared inner =
-                    this.prepared.find(execute.name().text(), execute.name().position());
-            return Promise.ready(
-                    new StatementDescription(List.of(), inner.description().columns()));
-        }
-        return runner.describe(prepared, work);
+        return switch (statement) {
+            case Statement.Declare declare ->
+                runner.describe(Cursors.query(declare, prepared), work)
+                        .map(query -> new StatementDescription(query.parameterTypes(), List.of()));
+            case Statement.Fetch fetch ->
+                Promise.ready(new StatementDescription(List.of(), view.cursors().columns(fetch)));
+            case Statement.ShowVariable show ->
+                Promise.ready(
+                        StatementRunner.described(SettingStatements.show(show, variables, work)));
+            case Statement.Execute execute -> {
+                PreparedStatements.Prepared inner =
+                        this.prepared.find(execute.name().text(), execute.name().position());
+                yield Promise.ready(
+                        new StatementDescription(List.of(), inner.description().columns()));
+            }
+            case Statement _ -> runner.describe(prepared, work);
+        };
     }
 
     /** Takes {@code name}, not empty, for a text that a protocol carries out itself. */
@@ -393,13 +391,8 @@ public final class SqlSession {
         settings.statementBegins();
         bounds.begin(
                 variables.workmemBytes(), TimeUnit.MILLISECONDS.toNanos(statementTimeoutMillis()));
-        Promise<StatementResult> running;
-        try {
-            running = start.run();
-        } catch (SqlException failure) {
-            running = Promise.failed(failure.error());
-        }
-        return running.recover(SqlError.class, error -> {
+        return Promise.of(start::run)
+                .recover(SqlError.class, error -> {
                     transaction.statementFailed();
                     return Promise.ready(StatementResult.failed(error, work));
                 })
@@ -443,95 +436,107 @@ public final class SqlSession {
         if (!(statement instanceof Statement.Execute)) {
             server.statistics().ran(current.parsed().fingerprint());
         }
-        if (current.isTransactionEnd()) {
-            if (transaction.state() == SessionState.IDLE || transaction.isOfBatch()) {
-                notices.add(new Notice(
-                        Notice.Severity.WARNING,
-                        SqlError.of(
-                                SqlState.NO_ACTIVE_TRANSACTION,
-                                "there is no transaction in progress")));
-            }
-            return statement instanceof Statement.Commit ? commit(work) : runner.rollback(work);
-        }
         checkUsable(current);
-        // First, because each failed test for an interface below costs a search.
-        if (statement instanceof Statement.Plannable) {
-            injectRetryError();
-            joinBatch();
-            return runner.run(current, parameters, work);
-        }
-        if (statement instanceof Statement.Savepoint savepoint) {
-            return savepoints.run(savepoint, work);
-        }
-        if (statement instanceof Statement.Execute execute) {
-            return executeByStatement(execute, current.description().columns(), work);
-        }
-        if (statement instanceof Statement.Prepare prepare) {
-            return prepare(prepare.name(), PreparedStatements.inner(prepare), work);
-        }
-        if (statement instanceof Statement.Deallocate deallocate) {
-            return Promise.ready(StatementResult.done(prepared.deallocate(deallocate), work));
-        }
-        if (statement instanceof Statement.OnCursor onCursor) {
-            return cursor(onCursor, current, parameters, work);
-        }
-        if (statement instanceof Statement.PoolReset reset) {
-            if (reset == Statement.PoolReset.CLOSE_ALL) {
-                view.cursors().closeAll();
+        return switch (statement) {
+            // First, because each failed test for an interface below costs a search.
+            case Statement.Plannable _ -> {
+                injectRetryError();
+                joinBatch();
+                yield runner.run(current, parameters, work);
             }
-            return Promise.ready(StatementResult.done(reset.tag(), work));
-        }
-        if (statement instanceof Statement.Maintenance maintenance) {
-            notices.add(Notice.needless(maintenance.name()));
-            return Promise.ready(StatementResult.done(maintenance.name(), work));
-        }
-        if (statement instanceof Statement.Discard discard) {
-            return Promise.ready(discard(discard, work));
-        }
-        if (statement instanceof Statement.SetVariable
-                || statement instanceof Statement.ResetAll
-                || statement instanceof Statement.SetTransaction) {
-            joinBatch();
-            if (statement instanceof Statement.SetTransaction set
-                    && set.modes().asOf().isPresent()) {
-                return runner.readAt(set.modes().asOf().get(), work)
-                        .map(moved -> settings.set(set, work));
+            case Statement.Commit _, Statement.Rollback _ -> endTransaction(statement, work);
+            case Statement.Begin _ -> {
+                injectRetryError();
+                yield events.after(statement, runner.run(current, parameters, work));
             }
-            Optional<Name> database = SettingStatements.chosenDatabase(statement);
-            return database.isPresent()
-                    ? runner.database(database.get(), work)
-                            .map(found -> settings.set(statement, work))
-                    : Promise.ready(settings.set(statement, work));
-        }
-        if (statement instanceof Statement.ShowVariable show) {
-            return Promise.ready(SettingStatements.show(show, variables, work));
-        }
-        injectRetryError();
-        if (statement instanceof ControlStatement control) {
-            if (control.isChange()) {
+            case Statement.Savepoint savepoint -> savepoints.run(savepoint, work);
+            case Statement.Execute execute ->
+                executeByStatement(execute, current.description().columns(), work);
+            case Statement.Prepare prepare ->
+                prepare(prepare.name(), PreparedStatements.inner(prepare), work);
+            case Statement.Deallocate deallocate ->
+                Promise.ready(StatementResult.done(prepared.deallocate(deallocate), work));
+            case Statement.OnCursor onCursor -> cursor(onCursor, current, parameters, work);
+            case Statement.PoolReset reset -> {
+                if (reset == Statement.PoolReset.CLOSE_ALL) {
+                    view.cursors().closeAll();
+                }
+                yield Promise.ready(StatementResult.done(reset.tag(), work));
+            }
+            case Statement.Maintenance maintenance -> {
+                notices.add(Notice.needless(maintenance.name()));
+                yield Promise.ready(StatementResult.done(maintenance.name(), work));
+            }
+            case Statement.Discard discard -> Promise.ready(discard(discard, work));
+            case Statement.Setting setting -> set(setting, work);
+            case Statement.ShowVariable show ->
+                Promise.ready(SettingStatements.show(show, variables, work));
+            case ControlStatement control -> {
+                injectRetryError();
+                if (control.isChange()) {
+                    transaction.endIfUntouched();
+                }
+                yield events.after(statement, runner.control(control, work))
+                        .then(done -> controlPlane.notice(control).ifPresent(notices::add));
+            }
+            case TableChange change -> {
+                injectRetryError();
                 transaction.endIfUntouched();
+                yield commitBefore(change, work)
+                        .andThen(() ->
+                                events.after(statement, runner.run(current, parameters, work)));
             }
-            return events.after(statement, runner.control(control, work))
-                    .then(done -> controlPlane.notice(control).ifPresent(notices::add));
-        }
+            case JobStatement _, StatusStatement.AlterNodes _ ->
+                logged(current, true, parameters, work);
+            case RangeStatement range -> logged(current, range.isChange(), parameters, work);
+            case RecoveryStatement recovery ->
+                logged(current, recovery.isChange(), parameters, work);
+            case Statement.Schema _, Statement.Explain _, StatusStatement.Cancel _ ->
+                logged(current, false, parameters, work);
+        };
+    }
+
+    /** @param isAlone whether the statement needs a transaction of its own */
+    private Promise<StatementResult> logged(
+            PreparedStatements.Prepared current,
+            boolean isAlone,
+            List<?> parameters,
+            WorkCounters work) {
+        Statement statement = current.parsed().statement();
+        injectRetryError();
         if (statement instanceof Statement.CreateTable create) {
             create.ignored().forEach(name -> notices.add(Notice.ignored(name.text())));
         }
-        if (statement instanceof TableChange change) {
+        if (isAlone) {
             transaction.endIfUntouched();
-            return commitBefore(change, work)
-                    .flatMap(committed ->
-                            events.after(statement, runner.run(current, parameters, work)));
-        }
-        if (statement instanceof JobStatement
-                || statement instanceof StatusStatement.AlterNodes
-                || statement instanceof RangeStatement range && range.isChange()
-                || statement instanceof RecoveryStatement recovery && recovery.isChange()) {
-            transaction.endIfUntouched();
-        } else if (!(statement instanceof Statement.Begin)) {
+        } else {
             joinBatch();
         }
         return events.after(statement, runner.run(current, parameters, work));
+    }
+
+    private Promise<StatementResult> set(Statement.Setting statement, WorkCounters work) {
+        joinBatch();
+        if (statement instanceof Statement.SetTransaction set
+                && set.modes().asOf().isPresent()) {
+            return runner.readAt(set.modes().asOf().get(), work)
+                    .map(moved -> settings.set(set, work));
+        }
+        Optional<Name> database = SettingStatements.chosenDatabase(statement);
+        return database.isPresent()
+                ? runner.database(database.get(), work).map(found -> settings.set(statement, work))
+                : Promise.ready(settings.set(statement, work));
+    }
+
+    private Promise<StatementResult> endTransaction(Statement statement, WorkCounters work) {
+        if (transaction.state() == SessionState.IDLE || transaction.isOfBatch()) {
+            notices.add(new Notice(
+                    Notice.Severity.WARNING,
+                    SqlError.of(
+                            SqlState.NO_ACTIVE_TRANSACTION,
+                            "there is no transaction in progress")));
+        }
+        return statement instanceof Statement.Commit ? commit(work) : runner.rollback(work);
     }
 
     private Promise<StatementResult> commit(WorkCounters work) {
@@ -544,23 +549,27 @@ public final class SqlSession {
             List<?> parameters,
             WorkCounters work) {
         Cursors cursors = view.cursors();
-        if (statement instanceof Statement.Declare declare) {
-            joinBatch();
-            cursors.checkDeclare(declare, transaction.open().isPresent());
-            SessionFacts.Cursor facts = new SessionFacts.Cursor(
-                    declare.cursor().text(),
-                    current.sql(),
-                    declare.isHeld(),
-                    view.statementStartMicros());
-            return runner.run(Cursors.query(declare, current), parameters, work)
-                    .map(result -> cursors.open(facts, result, bounds.heldBySession()));
-        }
-        if (statement instanceof Statement.Fetch fetch) {
-            PlanSource.checkColumns(current.description().columns(), cursors.columns(fetch));
-            return Promise.ready(cursors.fetch(fetch, work));
-        }
-        cursors.close(((Statement.Close) statement).cursor());
-        return Promise.ready(StatementResult.done("CLOSE CURSOR", work));
+        return switch (statement) {
+            case Statement.Declare declare -> {
+                joinBatch();
+                cursors.checkDeclare(declare, transaction.open().isPresent());
+                SessionFacts.Cursor facts = new SessionFacts.Cursor(
+                        declare.cursor().text(),
+                        current.sql(),
+                        declare.isHeld(),
+                        view.statementStartMicros());
+                yield runner.run(Cursors.query(declare, current), parameters, work)
+                        .map(result -> cursors.open(facts, result, bounds.heldBySession()));
+            }
+            case Statement.Fetch fetch -> {
+                PlanSource.checkColumns(current.description().columns(), cursors.columns(fetch));
+                yield Promise.ready(cursors.fetch(fetch, work));
+            }
+            case Statement.Close(Name cursor) -> {
+                cursors.close(cursor);
+                yield Promise.ready(StatementResult.done("CLOSE CURSOR", work));
+            }
+        };
     }
 
     /**

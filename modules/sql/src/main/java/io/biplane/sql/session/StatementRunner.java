@@ -99,78 +99,73 @@ final class StatementRunner {
             return readAt(readerTime.get(), work).flatMap(moved -> run(prepared, parameters, work));
         }
         Statement statement = prepared.parsed().statement();
-        if (statement instanceof Statement.Select select
-                && !prepared.parsed().shown().isEmpty()) {
-            return withShown(select, prepared, true, work)
-                    .flatMap(request -> queries.run(request, parameters, work));
-        }
-        if (statement instanceof Statement.Plannable plannable) {
-            return queries.run(request(plannable, prepared), parameters, work);
-        }
-        if (statement instanceof Statement.Explain explain) {
-            return explain(explain, prepared, parameters, work);
-        }
-        if (statement instanceof FingerprintStatement show) {
-            return fingerprints.run(
-                    show, transaction.past().map(PastReads.Past::at).or(() -> readerTime), work);
-        }
-        if (statement instanceof RangeStatement range) {
-            if (range.isChange()) {
-                checkAlone(range.tag());
-            }
-            if (range instanceof ZoneStatement zone) {
-                return ranges.run(
-                        zone,
-                        (Expr expr, SqlType type) ->
-                                constants(List.of(expr), List.of(type)).get(0),
+        return switch (statement) {
+            case Statement.Select select
+            when !prepared.parsed().shown().isEmpty() ->
+                withShown(select, prepared, true, work)
+                        .flatMap(request -> queries.run(request, parameters, work));
+            case Statement.Plannable plannable ->
+                queries.run(request(plannable, prepared), parameters, work);
+            case Statement.Explain explain -> explain(explain, prepared, parameters, work);
+            case FingerprintStatement show ->
+                fingerprints.run(
+                        show,
+                        transaction.past().map(PastReads.Past::at).or(() -> readerTime),
+                        work);
+            case RangeStatement range -> {
+                if (range.isChange()) {
+                    checkAlone(range.tag());
+                }
+                if (range instanceof ZoneStatement zone) {
+                    yield ranges.run(
+                            zone,
+                            (Expr expr, SqlType type) ->
+                                    constants(List.of(expr), List.of(type)).get(0),
+                            work);
+                }
+                yield ranges.run(
+                        range,
+                        points -> queries.run(request(points, prepared), parameters, work),
                         work);
             }
-            return ranges.run(
-                    range,
-                    points -> queries.run(request(points, prepared), parameters, work),
-                    work);
-        }
-        if (statement instanceof JobStatement jobs) {
-            if (!(jobs instanceof JobStatement.AwaitJobs)) {
-                checkAlone(jobs.tag());
+            case JobStatement jobs -> {
+                if (!(jobs instanceof JobStatement.AwaitJobs)) {
+                    checkAlone(jobs.tag());
+                }
+                JobStatementRunner runner = new JobStatementRunner(controlPlane.jobs(), bounds);
+                yield withShown(jobs.ids(), prepared, true, work)
+                        .flatMap(request -> queries.run(request, parameters, work))
+                        .flatMap(ids -> runner.run(jobs, ids, work));
             }
-            JobStatementRunner runner = new JobStatementRunner(controlPlane.jobs(), bounds);
-            return withShown(jobs.ids(), prepared, true, work)
-                    .flatMap(request -> queries.run(request, parameters, work))
-                    .flatMap(ids -> runner.run(jobs, ids, work));
-        }
-        if (statement instanceof StatusStatement.Cancel cancel) {
-            StatusRunner runner = new StatusRunner(controlPlane.status(), bounds);
-            return queries.run(request(cancel.ids(), prepared), parameters, work)
-                    .flatMap(ids -> runner.cancel(cancel, ids, work));
-        }
-        if (statement instanceof ObjectStatement.CreateTableAs create) {
-            PlanSource.Request request = request(create.query(), prepared);
-            return create.hasData()
-                    ? queries.run(request, parameters, work)
-                            .flatMap(result ->
-                                    schema.copy(create, result.columns(), result.rows(), work))
-                    : plan(request, work)
-                            .flatMap(plan -> schema.copy(create, plan.columns(), List.of(), work));
-        }
-        if (!parameters.isEmpty()) {
-            throw new SqlException(
-                    SqlState.UNDEFINED_PARAMETER, "this statement takes no arguments");
-        }
-        if (statement instanceof RecoveryStatement recovery) {
-            return recovery(recovery, work);
-        }
-        if (statement instanceof StatusStatement.AlterNodes alter) {
-            checkAlone("ALTER NODE");
-            return new StatusRunner(controlPlane.status(), bounds).alter(alter, work);
-        }
-        if (statement instanceof Statement.Begin begin) {
-            return begin(begin, work);
-        }
-        if (statement instanceof Statement.Schema change) {
-            return schema.run(change, work);
-        }
-        throw new InvariantViolation("no case for " + statement);
+            case StatusStatement.Cancel cancel -> {
+                StatusRunner runner = new StatusRunner(controlPlane.status(), bounds);
+                yield queries.run(request(cancel.ids(), prepared), parameters, work)
+                        .flatMap(ids -> runner.cancel(cancel, ids, work));
+            }
+            case ObjectStatement.CreateTableAs create -> {
+                PlanSource.Request request = request(create.query(), prepared);
+                yield create.hasData()
+                        ? queries.run(request, parameters, work)
+                                .flatMap(result ->
+                                        schema.copy(create, result.columns(), result.rows(), work))
+                        : plan(request, work)
+                                .flatMap(plan ->
+                                        schema.copy(create, plan.columns(), List.of(), work));
+            }
+            case Statement _
+            when !parameters.isEmpty() ->
+                throw new SqlException(
+                        SqlState.UNDEFINED_PARAMETER, "this statement takes no arguments");
+            case RecoveryStatement recovery -> recovery(recovery, work);
+            case StatusStatement.AlterNodes alter -> {
+                checkAlone("ALTER NODE");
+                yield new StatusRunner(controlPlane.status(), bounds).alter(alter, work);
+            }
+            case Statement.Begin begin -> begin(begin, work);
+            case Statement.Schema change -> schema.run(change, work);
+            case Statement.Session _, ControlStatement _ ->
+                throw new InvariantViolation("the session itself runs " + statement);
+        };
     }
 
     /** The plan of a statement that is not run, by the descriptors of the time that it reads. */
@@ -433,56 +428,55 @@ final class StatementRunner {
     Promise<StatementDescription> describe(
             PreparedStatements.Prepared prepared, WorkCounters work) {
         Statement statement = prepared.parsed().statement();
-        if (statement instanceof Statement.Explain explain) {
-            return describe(explain, prepared, work);
-        }
-        if (statement instanceof ObjectStatement.CreateTableAs create) {
-            return unchecked(request(create.query(), prepared), work)
-                    .map(compiled ->
-                            new StatementDescription(compiled.plan().parameterTypes(), List.of()));
-        }
-        if (statement instanceof Statement.Schema look && !SchemaStatements.isChange(look)) {
-            return schema.run(look, work).map(StatementRunner::described);
-        }
-        if (statement instanceof ControlStatement control && !control.isChange()) {
-            return control(control, work).map(StatementRunner::described);
-        }
-        if (statement instanceof RangeStatement range) {
-            return RangeRunner.points(range)
-                    .map(points -> plans.plan(
-                                    request(points, prepared), transaction.changedCatalog(), work)
-                            .map(compiled -> compiled.plan().parameterTypes()))
-                    .orElseGet(() -> Promise.ready(List.of()))
-                    .map(types -> new StatementDescription(types, RangeRunner.columns(range)));
-        }
-        if (statement instanceof RecoveryStatement recovery) {
-            return Promise.ready(new StatementDescription(
-                    List.of(), columns(controlPlane.recovery().columns(recovery))));
-        }
-        if (statement instanceof JobStatement jobs) {
-            return withShown(jobs.ids(), prepared, false, work)
-                    .flatMap(request -> plans.plan(request, transaction.changedCatalog(), work))
-                    .map(compiled -> new StatementDescription(
-                            compiled.plan().parameterTypes(), JobStatementRunner.columns(jobs)));
-        }
-        if (statement instanceof StatusStatement.Cancel cancel) {
-            return plans.plan(request(cancel.ids(), prepared), transaction.changedCatalog(), work)
-                    .map(compiled ->
-                            new StatementDescription(compiled.plan().parameterTypes(), List.of()));
-        }
-        if (statement instanceof StatusStatement.AlterNodes alter) {
-            return Promise.ready(new StatementDescription(List.of(), StatusRunner.columns(alter)));
-        }
-        if (!(statement instanceof Statement.Plannable plannable)) {
-            return Promise.ready(StatementDescription.EMPTY);
-        }
-        Promise<CompiledPlan> planned = plannable instanceof Statement.Select select
-                        && !prepared.parsed().shown().isEmpty()
-                ? withShown(select, prepared, false, work)
-                        .flatMap(request -> unchecked(request, work))
-                : unchecked(request(plannable, prepared), work);
-        return planned.map(compiled ->
-                new StatementDescription(compiled.plan().parameterTypes(), compiled.columns()));
+        return switch (statement) {
+            case Statement.Explain explain -> describe(explain, prepared, work);
+            case ObjectStatement.CreateTableAs create ->
+                unchecked(request(create.query(), prepared), work)
+                        .map(compiled -> new StatementDescription(
+                                compiled.plan().parameterTypes(), List.of()));
+            case Statement.Schema look
+            when !SchemaStatements.isChange(look) ->
+                schema.run(look, work).map(StatementRunner::described);
+            case ControlStatement control
+            when !control.isChange() -> control(control, work).map(StatementRunner::described);
+            case RangeStatement range ->
+                RangeRunner.points(range)
+                        .map(points -> plans.plan(
+                                        request(points, prepared),
+                                        transaction.changedCatalog(),
+                                        work)
+                                .map(compiled -> compiled.plan().parameterTypes()))
+                        .orElseGet(() -> Promise.ready(List.of()))
+                        .map(types -> new StatementDescription(types, RangeRunner.columns(range)));
+            case RecoveryStatement recovery ->
+                Promise.ready(new StatementDescription(
+                        List.of(), columns(controlPlane.recovery().columns(recovery))));
+            case JobStatement jobs ->
+                withShown(jobs.ids(), prepared, false, work)
+                        .flatMap(request -> plans.plan(request, transaction.changedCatalog(), work))
+                        .map(compiled -> new StatementDescription(
+                                compiled.plan().parameterTypes(),
+                                JobStatementRunner.columns(jobs)));
+            case StatusStatement.Cancel cancel ->
+                plans.plan(request(cancel.ids(), prepared), transaction.changedCatalog(), work)
+                        .map(compiled -> new StatementDescription(
+                                compiled.plan().parameterTypes(), List.of()));
+            case StatusStatement.AlterNodes alter ->
+                Promise.ready(new StatementDescription(List.of(), StatusRunner.columns(alter)));
+            case Statement.Select select
+            when !prepared.parsed().shown().isEmpty() ->
+                withShown(select, prepared, false, work)
+                        .flatMap(request -> describe(request, work));
+            case Statement.Plannable plannable -> describe(request(plannable, prepared), work);
+            case Statement.Session _, Statement.Schema _, ControlStatement _ ->
+                Promise.ready(StatementDescription.EMPTY);
+        };
+    }
+
+    private Promise<StatementDescription> describe(PlanSource.Request request, WorkCounters work) {
+        return unchecked(request, work)
+                .map(compiled -> new StatementDescription(
+                        compiled.plan().parameterTypes(), compiled.columns()));
     }
 
     private Promise<StatementDescription> describe(
@@ -607,13 +601,12 @@ final class StatementRunner {
 
     private static StatementResult controlResult(
             String tag, ControlReply reply, WorkCounters work) {
-        if (reply instanceof ControlReply.Refused refused) {
-            throw refused.error().toException();
-        }
-        if (reply instanceof ControlReply.Rows rows) {
-            return StatementResult.rows(columns(rows.columns()), rows.rows(), tag, work);
-        }
-        return StatementResult.done(tag, work);
+        return switch (reply) {
+            case ControlReply.Refused(SqlError error) -> throw error.toException();
+            case ControlReply.Rows rows ->
+                StatementResult.rows(columns(rows.columns()), rows.rows(), tag, work);
+            case ControlReply.Done _ -> StatementResult.done(tag, work);
+        };
     }
 
     private static List<ResultColumn> columns(List<ControlReply.Column> columns) {

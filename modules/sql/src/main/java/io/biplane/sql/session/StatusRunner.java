@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.ast.StatusStatement;
@@ -58,14 +59,13 @@ final class StatusRunner {
                             + statement.work() + "].")
                     .toException();
         }
-        Promise<Integer> count = Promise.ready(0);
-        for (Row row : ids.rows()) {
-            if (!row.isNull(0)) {
-                count = count.flatMap(before ->
-                        cancel(statement, (String) row.value(0)).map(one -> before + one));
-            }
-        }
-        return count.map(total -> StatementResult.done(statement.tag() + " " + total, work));
+        return Async.fold(
+                        ids.rows(),
+                        0,
+                        (count, row) -> row.isNull(0)
+                                ? Promise.ready(count)
+                                : cancel(statement, (String) row.value(0)).map(one -> count + one))
+                .map(total -> StatementResult.done(statement.tag() + " " + total, work));
     }
 
     private Promise<Integer> cancel(StatusStatement.Cancel statement, String id) {

@@ -67,23 +67,19 @@ record TableUse(TableDescriptor table, ObjectPrivilege privilege, Optional<Table
     }
 
     private static List<ObjectPrivilege> onTarget(Statement.Plannable statement) {
-        if (statement instanceof Statement.Insert insert) {
-            return switch (insert.conflict().action()) {
-                case FAIL ->
-                    insert.returning().isEmpty() ? List.of(INSERT) : List.of(INSERT, SELECT);
-                case DO_NOTHING -> List.of(INSERT, SELECT);
-                case OVERWRITE, UPDATE -> List.of(INSERT, SELECT, UPDATE);
-            };
-        }
-        if (statement instanceof Statement.Update) {
-            return List.of(UPDATE, SELECT);
-        }
-        if (statement instanceof Statement.Delete) {
-            return List.of(DELETE, SELECT);
-        }
-        if (statement instanceof Statement.SplitPoints) {
-            return List.of(INSERT);
-        }
-        throw new InvariantViolation("no table is changed by " + statement);
+        return switch (statement) {
+            case Statement.Insert insert ->
+                switch (insert.conflict().action()) {
+                    case FAIL ->
+                        insert.returning().isEmpty() ? List.of(INSERT) : List.of(INSERT, SELECT);
+                    case DO_NOTHING -> List.of(INSERT, SELECT);
+                    case OVERWRITE, UPDATE -> List.of(INSERT, SELECT, UPDATE);
+                };
+            case Statement.Update _ -> List.of(UPDATE, SELECT);
+            case Statement.Delete _ -> List.of(DELETE, SELECT);
+            case Statement.SplitPoints _ -> List.of(INSERT);
+            case Statement.Select _, Statement.WithChanges _ ->
+                throw new InvariantViolation("no table is changed by " + statement);
+        };
     }
 }

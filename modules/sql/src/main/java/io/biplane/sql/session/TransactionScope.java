@@ -480,19 +480,14 @@ final class TransactionScope {
 
     /** The error a client sees for a commit that did not commit; empty if it did. */
     static Optional<SqlError> error(CommitResult result) {
-        if (result instanceof CommitResult.Conflict conflict) {
-            return Optional.of(restart(conflict.reason()));
-        }
-        if (result instanceof CommitResult.GuardFailed) {
-            return Optional.of(restart(SCHEMA_CHANGED));
-        }
-        if (result instanceof CommitResult.KeyExists) {
-            return Optional.of(restart("a row with the same key was inserted meanwhile"));
-        }
-        if (result instanceof CommitResult.Refused refused) {
-            return Optional.of(refused.error());
-        }
-        return Optional.empty();
+        return switch (result) {
+            case CommitResult.Conflict(String reason) -> Optional.of(restart(reason));
+            case CommitResult.GuardFailed _ -> Optional.of(restart(SCHEMA_CHANGED));
+            case CommitResult.KeyExists _ ->
+                Optional.of(restart("a row with the same key was inserted meanwhile"));
+            case CommitResult.Refused(SqlError error) -> Optional.of(error);
+            case CommitResult.Committed _ -> Optional.empty();
+        };
     }
 
     static SqlError restart(String reason) {

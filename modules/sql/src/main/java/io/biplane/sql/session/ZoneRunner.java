@@ -57,30 +57,38 @@ final class ZoneRunner {
             ZoneStatement statement,
             BiFunction<Expr, SqlType, Object> constant,
             WorkCounters work) {
-        if (statement instanceof ZoneStatement.Change change) {
-            ZoneId zone = resolve(change.target());
-            Promise<?> changed = change instanceof ZoneStatement.Configure configure
-                    ? zones.configure(
-                            zone,
-                            configure.assignments().stream()
-                                    .map(each -> evaluate(each, constant))
-                                    .toList())
-                    : zones.discard(zone);
-            return bounds.awaitChange("the zone change", changed)
-                    .map(done -> StatementResult.done(statement.tag() + " 1", work));
-        }
-        Promise<List<ZonePort.Zone>> found = statement instanceof ZoneStatement.ShowOne one
-                ? zones.effective(resolve(one.target()), catalog).map(List::of)
-                : zones.all(catalog);
-        return bounds.cancellation()
-                .orCancelled(found)
-                .map(shown -> StatementResult.rows(
-                        COLUMNS,
-                        shown.stream()
-                                .map(zone -> new Object[] {zone.target(), zone.sql()})
-                                .toList(),
-                        statement.tag() + " " + shown.size(),
-                        work));
+        return switch (statement) {
+            case ZoneStatement.Change change -> {
+                ZoneId zone = resolve(change.target());
+                Promise<?> changed = switch (change) {
+                    case ZoneStatement.Configure configure ->
+                        zones.configure(
+                                zone,
+                                configure.assignments().stream()
+                                        .map(each -> evaluate(each, constant))
+                                        .toList());
+                    case ZoneStatement.Discard _ -> zones.discard(zone);
+                };
+                yield bounds.awaitChange("the zone change", changed)
+                        .map(done -> StatementResult.done(statement.tag() + " 1", work));
+            }
+            case ZoneStatement.Listing listing -> {
+                Promise<List<ZonePort.Zone>> found = switch (listing) {
+                    case ZoneStatement.ShowOne one ->
+                        zones.effective(resolve(one.target()), catalog).map(List::of);
+                    case ZoneStatement.ShowAll _ -> zones.all(catalog);
+                };
+                yield bounds.cancellation()
+                        .orCancelled(found)
+                        .map(shown -> StatementResult.rows(
+                                COLUMNS,
+                                shown.stream()
+                                        .map(zone -> new Object[] {zone.target(), zone.sql()})
+                                        .toList(),
+                                statement.tag() + " " + shown.size(),
+                                work));
+            }
+        };
     }
 
     private ZonePort.Assignment evaluate(
@@ -101,25 +109,29 @@ final class ZoneRunner {
         if (written.isEmpty()) {
             return ZoneId.DEFAULT;
         }
-        if (written.get() instanceof RangeStatement.Relation relation) {
-            IndexNames.Resolved found = IndexNames.resolve(catalog, path, relation);
-            return relation instanceof RangeStatement.OfTable
-                    ? ZoneId.of(found.table().id())
-                    : new ZoneId(
-                            found.table().id(),
-                            found.secondary()
-                                    .map(IndexDescriptor::id)
-                                    .orElse(KeyEncoding.PRIMARY_INDEX_ID));
-        }
-        Query.Name name = ((RangeStatement.OfDatabase) written.get()).name().orElseThrow();
-        DatabaseDescriptor found = TableNames.database(catalog, name);
-        if (found.equals(DatabaseDescriptor.SYSTEM)) {
-            throw SqlError.unsupported(
-                            "a zone of the database system",
-                            "A virtual cluster's system tables follow RANGE default.",
-                            name.position())
-                    .toException();
-        }
-        return ZoneId.of(found.id());
+        return switch (written.get()) {
+            case RangeStatement.Relation relation -> {
+                IndexNames.Resolved found = IndexNames.resolve(catalog, path, relation);
+                yield relation instanceof RangeStatement.OfTable
+                        ? ZoneId.of(found.table().id())
+                        : new ZoneId(
+                                found.table().id(),
+                                found.secondary()
+                                        .map(IndexDescriptor::id)
+                                        .orElse(KeyEncoding.PRIMARY_INDEX_ID));
+            }
+            case RangeStatement.OfDatabase database -> {
+                Query.Name name = database.name().orElseThrow();
+                DatabaseDescriptor found = TableNames.database(catalog, name);
+                if (found.equals(DatabaseDescriptor.SYSTEM)) {
+                    throw SqlError.unsupported(
+                                    "a zone of the database system",
+                                    "A virtual cluster's system tables follow RANGE default.",
+                                    name.position())
+                            .toException();
+                }
+                yield ZoneId.of(found.id());
+            }
+        };
     }
 }

@@ -1,6 +1,5 @@
 package io.biplane.sql.random;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.Query.SetOperator;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -126,7 +125,7 @@ final class NaiveEvaluator {
         if (rel instanceof Rel.WithScan scan) {
             return common.get(scan.id());
         }
-        throw InvariantViolation.noCase(rel);
+        throw new IllegalArgumentException("random queries have no " + rel);
     }
 
     private List<Object[]> applied(Rel.Apply apply) {

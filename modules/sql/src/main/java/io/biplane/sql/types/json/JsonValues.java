@@ -113,12 +113,12 @@ public final class JsonValues {
 
     private static void checkDepth(Json json, int depth) {
         Collection<Json> parts;
-        if (json instanceof Json.Array array) {
-            parts = array.elements();
-        } else if (json instanceof Json.Members object) {
-            parts = object.members().values();
-        } else {
-            return;
+        switch (json) {
+            case Json.Array(List<Json> elements) -> parts = elements;
+            case Json.Members object -> parts = object.members().values();
+            case Json.Absent _, Json.Text _, Json.Number _, Json.Truth _ -> {
+                return;
+            }
         }
         JsonReader.checkDepth(depth);
         for (Json part : parts) {

@@ -13,30 +13,29 @@ final class JsonWriter {
     }
 
     private static void write(Json json, StringBuilder text) {
-        if (json instanceof Json.Text string) {
-            writeString(string.value(), text);
-        } else if (json instanceof Json.Number number) {
-            text.append(number.value().toPlainString());
-        } else if (json instanceof Json.Truth truth) {
-            text.append(truth.value());
-        } else if (json instanceof Json.Array array) {
-            text.append('[');
-            for (int i = 0; i < array.elements().size(); i++) {
-                text.append(i == 0 ? "" : ", ");
-                write(array.elements().get(i), text);
+        switch (json) {
+            case Json.Text(String value) -> writeString(value, text);
+            case Json.Number number -> text.append(number.value().toPlainString());
+            case Json.Truth(boolean value) -> text.append(value);
+            case Json.Array array -> {
+                text.append('[');
+                for (int i = 0; i < array.elements().size(); i++) {
+                    text.append(i == 0 ? "" : ", ");
+                    write(array.elements().get(i), text);
+                }
+                text.append(']');
             }
-            text.append(']');
-        } else if (json instanceof Json.Members object) {
-            text.append('{');
-            object.members().forEach((key, value) -> {
-                text.append(text.charAt(text.length() - 1) == '{' ? "" : ", ");
-                writeString(key, text);
-                text.append(": ");
-                write(value, text);
-            });
-            text.append('}');
-        } else {
-            text.append("null");
+            case Json.Members object -> {
+                text.append('{');
+                object.members().forEach((key, value) -> {
+                    text.append(text.charAt(text.length() - 1) == '{' ? "" : ", ");
+                    writeString(key, text);
+                    text.append(": ");
+                    write(value, text);
+                });
+                text.append('}');
+            }
+            case Json.Absent _ -> text.append("null");
         }
     }
 
