@@ -87,7 +87,11 @@ final class ExprBinder {
     Scalar bind(Expr expr) {
         depth++;
         checkDepth(depth, expr);
-        Scalar bound = Coercion.fold(bindOne(expr));
+        // The links of long chains go around bindOne, whose stack frame is large.
+        Scalar bound = Coercion.fold(
+                expr instanceof Expr.Binary binary
+                        ? binary(binary)
+                        : expr instanceof Expr.IsTest is ? isTest(is) : bindOne(expr));
         depth--;
         return bound;
     }
@@ -104,7 +108,7 @@ final class ExprBinder {
 
     private Scalar bindOne(Expr expr) {
         return switch (expr) {
-            case Expr.ColumnName column -> aggregates.met(scope.resolve(column), column.position());
+            case Expr.ColumnName column -> column(column);
             case Expr.Placeholder placeholder -> parameters.reference(placeholder.number());
             case Expr.Binary binary -> binary(binary);
             case Expr.FunctionCall call -> functions.bind(call);
@@ -112,44 +116,67 @@ final class ExprBinder {
             case Expr.Unary unary -> unary(unary);
             case Expr.Cast cast -> cast(cast);
             case Expr.Case choice -> choice(choice);
-            case Expr.Default(int position) ->
-                throw new SqlException(
-                        SqlState.SYNTAX_ERROR,
-                        "DEFAULT can only appear in a VALUES list within INSERT or on the right"
-                                + " side of a SET",
-                        position);
+            case Expr.Default _ -> throw misplacedDefault(expr);
             case Expr.Literal literal -> Literals.bind(literal);
-            case Expr.Aggregated aggregated -> aggregates.within(() -> functions.bind(aggregated));
-            case Expr.Row _ -> new RowBinder(this).bind(expr);
-            case Expr _ when RowBinder.isAbout(expr) -> new RowBinder(this).bind(expr);
-
-            case Expr.Windowed windowed -> {
-                aggregates.checkWindow(windowed.position());
-                yield WindowBinder.bind(windowed, this);
-            }
+            case Expr.Aggregated aggregated -> aggregated(aggregated);
+            case Expr.Row _ -> row(expr);
+            case Expr _ when RowBinder.isAbout(expr) -> row(expr);
+            case Expr.Windowed windowed -> windowed(windowed);
             case Expr.Collate collate -> collate(collate);
-            case Expr.Quantified quantified
-            when quantified.over() instanceof Expr.ArrayQuantity over -> {
-                Scalar operand = bind(quantified.operand());
-                yield quantified(
-                        quantified,
-                        operand,
-                        arrays.settled(bind(over.array()), operand, quantified.position()));
-            }
-            case Expr.Subquery _, Expr.Exists _, Expr.ArrayQuery _, Expr.Quantified _ ->
-                query(expr);
+            case Expr.Quantified quantified -> quantified(quantified);
+            case Expr.Subquery _, Expr.Exists _, Expr.ArrayQuery _ -> query(expr);
             case Expr.IsDistinct is -> isDistinct(is);
             case Expr.Between between -> between(between);
             case Expr.InList in -> in(in);
             case Expr.Like like -> like(like);
             case Expr.ArrayLiteral array -> arrayLiteral(array);
-            case Expr.Subscript subscript ->
-                arrays.subscript(
-                        bind(subscript.array()),
-                        bind(subscript.index()),
-                        Positions.start(subscript.array()),
-                        subscript.position());
+            case Expr.Subscript subscript -> subscript(subscript);
             case Expr.Field field -> field(field);
+        };
+    }
+
+    private Scalar column(Expr.ColumnName column) {
+        return aggregates.met(scope.resolve(column), column.position());
+    }
+
+    private static SqlException misplacedDefault(Expr expr) {
+        return new SqlException(
+                SqlState.SYNTAX_ERROR,
+                "DEFAULT can only appear in a VALUES list within INSERT or on the right side of a SET",
+                expr.position());
+    }
+
+    private Scalar aggregated(Expr.Aggregated aggregated) {
+        return aggregates.within(() -> functions.bind(aggregated));
+    }
+
+    private Scalar row(Expr expr) {
+        return new RowBinder(this).bind(expr);
+    }
+
+    private Scalar windowed(Expr.Windowed windowed) {
+        aggregates.checkWindow(windowed.position());
+        return WindowBinder.bind(windowed, this);
+    }
+
+    private Scalar subscript(Expr.Subscript subscript) {
+        return arrays.subscript(
+                bind(subscript.array()),
+                bind(subscript.index()),
+                Positions.start(subscript.array()),
+                subscript.position());
+    }
+
+    private Scalar quantified(Expr.Quantified quantified) {
+        return switch (quantified.over()) {
+            case Expr.QueryQuantity _ -> query(quantified);
+            case Expr.ArrayQuantity(Expr array) -> {
+                Scalar operand = bind(quantified.operand());
+                yield quantified(
+                        quantified,
+                        operand,
+                        arrays.settled(bind(array), operand, quantified.position()));
+            }
         };
     }
 

@@ -151,6 +151,9 @@ public final class Explain {
         }
         plain(node, depth);
         lines.addAll(next, told);
+        for (PlanNode input : PlanNodes.inputs(node)) {
+            node(input, depth + 1);
+        }
     }
 
     private void plain(PlanNode node, int depth) {
@@ -167,23 +170,17 @@ public final class Explain {
             case PlanNode.Filter filter -> {
                 add(depth, "filter");
                 add(depth + 1, "condition: " + Scalars.text(filter.condition()));
-                node(filter.input(), depth + 1);
             }
             case PlanNode.Project project -> {
                 add(depth, "render");
                 add(depth + 1, "columns: " + list(project.columns()));
-                node(project.input(), depth + 1);
             }
             case PlanNode.Group group -> group(group, depth);
-            case PlanNode.Distinct distinct -> {
-                add(depth, "distinct");
-                node(distinct.input(), depth + 1);
-            }
+            case PlanNode.Distinct _ -> add(depth, "distinct");
             case PlanNode.Sort sort -> sort(sort, depth);
             case PlanNode.Take take -> {
                 add(depth, "limit");
                 limit(take.limit(), depth + 1);
-                node(take.input(), depth + 1);
             }
             case PlanNode.Join join -> join(join, depth);
 
@@ -193,7 +190,6 @@ public final class Explain {
                 add(depth + 1, "table: " + join.table().descriptor().name());
                 join.filter()
                         .ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
-                node(join.input(), depth + 1);
             }
             case PlanNode.SystemScan scan -> {
                 add(depth, "system table");
@@ -209,54 +205,33 @@ public final class Explain {
                             "table: " + of.table().descriptor().name() + " "
                                     + of.lock().clause() + of.lock().policyClause());
                 }
-                node(lock.input(), depth + 1);
             }
-            case PlanNode.Single(PlanNode input) -> {
-                add(depth, "at most one row");
-                node(input, depth + 1);
-            }
+            case PlanNode.Single _ -> add(depth, "at most one row");
             case PlanNode.ProjectSet set -> {
                 add(depth, "project set");
                 String call = set.function().name() + "(" + list(set.arguments()) + ")";
                 add(
                         depth + 1,
                         "rows of: " + call + (set.hasOrdinality() ? " with ordinality" : ""));
-                node(set.input(), depth + 1);
             }
             case PlanNode.Window window -> {
                 add(depth, "window");
                 add(depth + 1, "calls: " + Scalars.list(List.copyOf(window.calls())));
-                node(window.input(), depth + 1);
             }
-            case PlanNode.Append(PlanNode left, PlanNode right) -> {
-                add(depth, "union all");
-                node(left, depth + 1);
-                node(right, depth + 1);
-            }
+            case PlanNode.Append _ -> add(depth, "union all");
             case PlanNode.Match match -> {
                 String operator = match.kind().operator().name().toLowerCase(Locale.ROOT);
                 add(depth, operator + (match.kind().isAll() ? " all" : ""));
-                node(match.left(), depth + 1);
-                node(match.right(), depth + 1);
             }
-            case PlanNode.With with -> {
-                add(depth, "with " + with.id());
-                node(with.definition(), depth + 1);
-                node(with.body(), depth + 1);
-            }
+            case PlanNode.With with -> add(depth, "with " + with.id());
             case PlanNode.WithScan scan -> add(depth, "scan with " + scan.id());
             case PlanNode.Recursion recursion -> {
                 add(
                         depth,
                         "recursive union" + (recursion.isAll() ? " all " : " ") + recursion.id());
-                node(recursion.initial(), depth + 1);
-                node(recursion.step(), depth + 1);
             }
             case PlanNode.WorkScan scan -> add(depth, "scan working table " + scan.id());
-            case PlanNode.Once once -> {
-                add(depth, "once");
-                node(once.input(), depth + 1);
-            }
+            case PlanNode.Once _ -> add(depth, "once");
             case PlanNode.Apply apply -> apply(apply, depth);
         }
     }
@@ -268,8 +243,6 @@ public final class Explain {
         }
         apply.when().guard().ifPresent(g -> add(depth + 1, "if: " + Scalars.text(g)));
         apply.when().condition().ifPresent(c -> add(depth + 1, "condition: " + Scalars.text(c)));
-        node(apply.left(), depth + 1);
-        node(apply.right().input(), depth + 1);
     }
 
     private void scanAttributes(PlanNode.Scan scan, int depth) {
@@ -290,7 +263,6 @@ public final class Explain {
         List<String> aggregates = new ArrayList<>();
         group.aggregates().forEach(call -> aggregates.add(call.text()));
         add(depth + 1, "aggregates: " + String.join(", ", aggregates));
-        node(group.input(), depth + 1);
     }
 
     private void sort(PlanNode.Sort sort, int depth) {
@@ -302,7 +274,6 @@ public final class Explain {
             keys.add("@" + (key.index() + 1) + (key.isDescending() ? " desc" : "") + nulls);
         }
         add(depth + 1, "by: " + String.join(", ", keys));
-        node(sort.input(), depth + 1);
     }
 
     private void limit(PlanNode.Limit limit, int depth) {
@@ -321,7 +292,6 @@ public final class Explain {
                 .filter()
                 .ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
         join.condition().ifPresent(c -> add(depth + 1, "condition: " + Scalars.text(c)));
-        node(join.left().input(), depth + 1);
     }
 
     private void join(PlanNode.Join join, int depth) {
@@ -339,8 +309,6 @@ public final class Explain {
                             + list(join.right().keys()));
         }
         join.condition().ifPresent(c -> add(depth + 1, "condition: " + Scalars.text(c)));
-        node(join.left().input(), depth + 1);
-        node(join.right().input(), depth + 1);
     }
 
     private static String list(List<Scalar> columns) {

@@ -29,7 +29,12 @@ public interface Evaluator {
 
     /** Evaluators for all of {@code scalars}. */
     static Evaluator[] of(List<Scalar> scalars) {
-        return scalars.stream().map(Evaluator::of).toArray(Evaluator[]::new);
+        // A stream would double the stack that a deeply nested call needs.
+        Evaluator[] all = new Evaluator[scalars.size()];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = of(scalars.get(i));
+        }
+        return all;
     }
 
     /** The evaluator of {@code scalar}. */

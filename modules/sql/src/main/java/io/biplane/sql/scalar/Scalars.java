@@ -65,17 +65,17 @@ public final class Scalars {
                 new Scalar.Call(call.function(), map(call.arguments(), change));
             case Scalar.Cast cast ->
                 new Scalar.Cast(change.apply(cast.operand()), cast.type(), cast.isAssignment());
-            case Scalar.And(Scalar left, Scalar right) ->
-                new Scalar.And(change.apply(left), change.apply(right));
+            case Scalar.And and ->
+                new Scalar.And(change.apply(and.left()), change.apply(and.right()));
             case Scalar.Or or -> new Scalar.Or(change.apply(or.left()), change.apply(or.right()));
-            case Scalar.Coalesce(List<Scalar> items) -> new Scalar.Coalesce(map(items, change));
+            case Scalar.Coalesce all -> new Scalar.Coalesce(map(all.items(), change));
             case Scalar.Choice choice ->
                 new Scalar.Choice(
                         map(choice.conditions(), change),
                         map(choice.results(), change),
                         change.apply(choice.otherwise()));
-            case Scalar.InList(Scalar operand, List<Scalar> items) ->
-                new Scalar.InList(change.apply(operand), map(items, change));
+            case Scalar.InList in ->
+                new Scalar.InList(change.apply(in.operand()), map(in.items(), change));
             case Scalar.WindowCall call -> call.map(change::apply);
             case Scalar.Subquery subquery ->
                 new Scalar.Subquery(
@@ -96,7 +96,9 @@ public final class Scalars {
 
     private static List<Scalar> map(List<Scalar> scalars, Function<Scalar, Scalar> change) {
         List<Scalar> mapped = new ArrayList<>(scalars.size());
-        scalars.forEach(scalar -> mapped.add(change.apply(scalar)));
+        for (Scalar scalar : scalars) {
+            mapped.add(change.apply(scalar));
+        }
         return mapped;
     }
 
