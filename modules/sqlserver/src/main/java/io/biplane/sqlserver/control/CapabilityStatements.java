@@ -11,7 +11,6 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sqlserver.context.ControlContext;
-import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.record.TenantCapabilities;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.system.Transactions;
@@ -36,8 +35,7 @@ final class CapabilityStatements {
                                 .then(tenant -> TenantData.put(
                                         transaction,
                                         tenant.with(after(tenant.capabilities(), statement)))))
-                .flatMap(done ->
-                        Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
+                .flatMap(done -> Transactions.published(context));
     }
 
     private static TenantCapabilities after(

@@ -1,7 +1,6 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.settings.registry.ActingSettings;
@@ -60,11 +59,11 @@ final class ClusterSettingStatements {
 
         return Transactions.run(
                         context.kv(),
-                        transaction -> preserved.isPresent()
-                                ? VersionStatements.checkPreserved(
-                                                transaction, server.tenant(), preserved.get())
-                                        .flatMap(fits -> write(transaction, key, value))
-                                : write(transaction, key, value))
+                        transaction -> preserved
+                                .map(version -> VersionStatements.checkPreserved(
+                                        transaction, server.tenant(), version))
+                                .orElseGet(Promise::done)
+                                .then(_ -> write(transaction, key, value)))
                 .flatMap(done -> context.coordinator().ask(CoordinatorPort.WaitForSetting.INSTANCE))
                 // The row is written, whoever has read it.
                 .then(refusal -> emit(context, server.name(), setting, value))
@@ -80,12 +79,10 @@ final class ClusterSettingStatements {
                 statement.value().map(text -> SettingRules.checkedValue(setting, text));
         return Transactions.run(
                         context.kv(),
-                        transaction -> Transactions.tenants(transaction).flatMap(tenants -> {
-                            Key key = overrideKey(tenants, target, setting);
-                            return write(transaction, key, value);
-                        }))
-                .flatMap(done ->
-                        Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE))
+                        transaction -> Transactions.tenants(transaction)
+                                .then(tenants -> write(
+                                        transaction, overrideKey(tenants, target, setting), value)))
+                .flatMap(done -> Transactions.published(context))
                 .then(done -> emit(context, String.valueOf(target), setting, value));
     }
 
@@ -124,13 +121,12 @@ final class ClusterSettingStatements {
                 : SystemTables.override(Transactions.find(tenants, target).id(), setting.name());
     }
 
-    private static Promise<Unit> write(KvTransaction transaction, Key key, Optional<String> value) {
+    private static void write(KvTransaction transaction, Key key, Optional<String> value) {
         if (value.isPresent()) {
             transaction.put(key, RowCodec.encode(value.get()));
         } else {
             transaction.delete(key);
         }
-        return Promise.done();
     }
 
     private static void emit(
@@ -221,8 +217,7 @@ final class ClusterSettingStatements {
                 context.kv(),
                 transaction -> Transactions.tenants(transaction).flatMap(tenants -> {
                     TenantId id = Transactions.find(tenants, target).id();
-                    return Transactions.scan(
-                                    transaction, SystemTables.overrides(), new ArrayList<>())
+                    return Transactions.scan(transaction, SystemTables.overrides())
                             .map(rows -> overrides(rows, id));
                 }));
     }

@@ -22,7 +22,6 @@ import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
-import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
@@ -72,15 +71,10 @@ public final class NodeControlPlane
 
     @Override
     public Promise<ControlReply> submit(ControlStatement statement) {
-        Promise<ControlReply> reply;
-        try {
-            reply = SystemPrivileges.isTrusted(context.user())
-                    ? statement.accept(this)
-                    : authorize(statement).flatMap(allowed -> statement.accept(this));
-        } catch (SqlException refused) {
-            return Promise.ready(new ControlReply.Refused(refused.error()));
-        }
-        return reply.recover(SqlError.class, NodeControlPlane::refusedUnlessUnknown);
+        return Promise.of(() -> SystemPrivileges.isTrusted(context.user())
+                        ? statement.accept(this)
+                        : authorize(statement).andThen(() -> statement.accept(this)))
+                .recover(SqlError.class, NodeControlPlane::refusedUnlessUnknown);
     }
 
     @Override

@@ -60,8 +60,7 @@ final class ServiceStatements {
 
     private static Promise<ControlReply> finish(ControlContext context, Step step) {
         // Also if there was nothing to do: who did it may have died before he told anybody.
-        Promise<ControlReply> published =
-                Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE);
+        Promise<ControlReply> published = Transactions.published(context);
         return step.decision() == ServiceRules.StopAndWait.INSTANCE
                 ? published.flatMap(done -> awaitStopped(context, step.tenant()))
                 : published;
@@ -77,8 +76,7 @@ final class ServiceStatements {
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
                                 .then(tenants -> enterNone(transaction, tenants, tenant))))
-                .flatMap(done ->
-                        Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
+                .flatMap(done -> Transactions.published(context));
     }
 
     /** Another session's STOP may have come first; a later STOP needs a fence of its own. */

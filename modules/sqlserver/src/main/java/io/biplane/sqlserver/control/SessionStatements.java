@@ -86,15 +86,14 @@ final class SessionStatements {
             List<Promise<Stream<Object[]>>> asked = new ArrayList<>();
             for (NodeId node : nodes) {
                 long id = node.value();
-                Promise<Stream<Object[]>> ofNode = ask(new StatusRequest.ListSessions(node))
+                asked.add(ask(new StatusRequest.ListSessions(node))
                         .map(sessions -> sessions.stream()
                                 .filter(session -> seesAll || isOwn(session))
                                 .flatMap(session -> ofSession.apply(id, session)))
                         .recover(
                                 SqlError.class,
                                 error -> Promise.ready(Stream.<Object[]>of(
-                                        ofError.apply(id, "-- " + error.message()))));
-                asked.add(ofNode);
+                                        ofError.apply(id, "-- " + error.message())))));
             }
             return Async.collect(asked, ofNode -> ofNode)
                     .map(all -> all.stream().flatMap(rows -> rows).toList());

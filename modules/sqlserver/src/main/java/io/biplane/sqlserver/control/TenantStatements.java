@@ -19,7 +19,6 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.context.ControlContext;
-import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.DroppedObject;
@@ -30,7 +29,6 @@ import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.TenantReplication;
 import io.biplane.sqlserver.system.Transactions;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -109,9 +107,8 @@ final class TenantStatements {
                 .flatMap(done -> Transactions.run(
                         context.kv(),
                         transaction -> insertIfFree(context, transaction, id, statement)))
-                .flatMap(isNew -> isNew
-                        ? Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE)
-                        : create(context, statement));
+                .flatMap(isNew ->
+                        isNew ? Transactions.published(context) : create(context, statement));
     }
 
     /** Buffers all rows; false when somebody took the id meanwhile. */
@@ -143,17 +140,15 @@ final class TenantStatements {
         if (template.isEmpty()) {
             return Promise.ready(row);
         }
-        return Transactions.scan(transaction, SystemTables.overrides(), new ArrayList<>())
-                .map(overrides -> {
-                    for (ScanPage.Pair override : overrides) {
-                        SystemTables.OverrideKey key = SystemTables.overrideOf(override.key());
-                        if (key.target() == template.get().id().value()) {
-                            transaction.put(
-                                    SystemTables.override(id, key.name()), override.value());
-                        }
-                    }
-                    return row;
-                });
+        return Transactions.scan(transaction, SystemTables.overrides()).map(overrides -> {
+            for (ScanPage.Pair override : overrides) {
+                SystemTables.OverrideKey key = SystemTables.overrideOf(override.key());
+                if (key.target() == template.get().id().value()) {
+                    transaction.put(SystemTables.override(id, key.name()), override.value());
+                }
+            }
+            return row;
+        });
     }
 
     private static TenantRecord template(List<TenantRecord> tenants, TenantSpec like) {
@@ -242,14 +237,13 @@ final class TenantStatements {
             Optional<Long> job,
             ControlStatement.DropVirtualCluster statement) {
         Jobs jobs = new Jobs(context);
-        return Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE)
-                .flatMap(done -> {
-                    if (job.isEmpty() || !statement.isImmediate()) {
-                        return Promise.ready(done);
-                    }
-                    jobs.notifyServers();
-                    return jobs.await(job.get()).map(cleared -> done);
-                });
+        return Transactions.published(context).flatMap(done -> {
+            if (job.isEmpty() || !statement.isImmediate()) {
+                return Promise.ready(done);
+            }
+            jobs.notifyServers();
+            return jobs.await(job.get()).map(cleared -> done);
+        });
     }
 
     /**
@@ -300,8 +294,7 @@ final class TenantStatements {
                         context.kv(),
                         transaction -> Transactions.tenants(transaction)
                                 .then(tenants -> rename(transaction, tenants, statement)))
-                .flatMap(renamed ->
-                        Transactions.published(context, CoordinatorPort.RefreshSystem.INSTANCE));
+                .flatMap(renamed -> Transactions.published(context));
     }
 
     private static void rename(

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.control;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
@@ -248,14 +249,15 @@ public final class VersionStatements {
     }
 
     /** Fails unless the stored version is that, and no finalization has begun to leave it. */
-    static Promise<?> checkPreserved(KvTransaction transaction, TenantId tenant, String value) {
+    static Promise<Unit> checkPreserved(KvTransaction transaction, TenantId tenant, String value) {
         return transaction
                 .get(List.of(versionKey(tenant), SystemTables.fence(tenant)))
                 .then(values -> values.stream()
                         .flatMap(Optional::stream)
                         .map(bytes -> ClusterVersion.parse(RowCodec.decodeOne(bytes)))
                         .max(Comparator.naturalOrder())
-                        .ifPresent(active -> checkPreserved(value, active)));
+                        .ifPresent(active -> checkPreserved(value, active)))
+                .unit();
     }
 
     /** The same by a version that is known. */

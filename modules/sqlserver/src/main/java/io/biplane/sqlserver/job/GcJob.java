@@ -19,7 +19,6 @@ import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
 
 import java.time.Duration;
-import java.util.ArrayList;
 
 /**
  * Clears the data of a dropped index, table, database or virtual cluster. The ranges decide when:
@@ -131,7 +130,7 @@ public final class GcJob implements JobType {
     }
 
     private static Promise<?> deleteAll(KvTransaction transaction, Span span) {
-        return Transactions.scan(transaction, span, new ArrayList<>())
+        return Transactions.scan(transaction, span)
                 .then(rows -> rows.forEach(row -> transaction.delete(row.key())));
     }
 

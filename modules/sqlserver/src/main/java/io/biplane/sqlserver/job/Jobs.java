@@ -22,7 +22,6 @@ import io.biplane.sqlserver.transaction.KvPort;
 import org.jspecify.annotations.NullMarked;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -74,7 +73,7 @@ public final class Jobs {
     /** Those of any virtual cluster whose keys the transaction may read. */
     public static Promise<List<JobRecord>> all(KvTransaction transaction, TenantId owner) {
         JobTable table = new JobTable(owner);
-        return Transactions.scan(transaction, JobTable.span(owner), new ArrayList<>())
+        return Transactions.scan(transaction, JobTable.span(owner))
                 .map(rows -> rows.stream()
                         .map(row -> table.read(row.key(), row.value()))
                         .toList());

@@ -70,18 +70,14 @@ public final class Retention {
     }
 
     private Promise<Unit> deleteJobs(long beforeNanos) {
-        return Async.pages(
-                beforeNanos,
-                _ -> deleteJobBatch(beforeNanos)
-                        .map(count ->
-                                count == BATCH_ROWS ? Optional.of(beforeNanos) : Optional.empty()));
+        return Async.pages(beforeNanos, this::deleteJobBatch);
     }
 
-    private Promise<Integer> deleteJobBatch(long beforeNanos) {
+    private Promise<Optional<Long>> deleteJobBatch(long beforeNanos) {
         return run(transaction -> jobs.all(transaction).map(all -> {
             List<JobRecord> expired = expired(all, beforeNanos);
             expired.forEach(job -> jobs.table().delete(transaction, job));
-            return expired.size();
+            return Optional.of(beforeNanos).filter(_ -> expired.size() == BATCH_ROWS);
         }));
     }
 
@@ -103,26 +99,23 @@ public final class Retention {
         if (countMax <= 0 || beforeNanos <= 0) {
             return Promise.done();
         }
-        return Async.pages(
-                countMax,
-                left -> deleteEventBatch(beforeNanos, left)
-                        .map(count -> count == 0 || count >= left
-                                ? Optional.empty()
-                                : Optional.of(left - count)));
+        return Async.pages(countMax, left -> deleteEventBatch(beforeNanos, left));
     }
 
-    private Promise<Integer> deleteEventBatch(long beforeNanos, long countMax) {
+    /** Returns how many more may be deleted, unless the work is over. */
+    private Promise<Optional<Long>> deleteEventBatch(long beforeNanos, long countMax) {
         EventTable table = new EventTable(context.server().tenant());
         int limit = (int) Math.min(countMax, BATCH_ROWS);
         return run(transaction -> transaction
                 .scan(table.before(beforeNanos), limit, false)
                 .map(page -> {
                     page.rows().forEach(row -> transaction.delete(row.key()));
-                    return page.rows().size();
+                    return Optional.of(countMax - page.rows().size())
+                            .filter(left -> left > 0 && left < countMax);
                 }));
     }
 
-    private Promise<Integer> run(Function<KvTransaction, Promise<Integer>> body) {
+    private <T> Promise<T> run(Function<KvTransaction, Promise<T>> body) {
         return Transactions.run(context.kv(), body);
     }
 

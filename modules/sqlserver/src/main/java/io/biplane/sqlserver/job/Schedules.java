@@ -16,7 +16,6 @@ import io.biplane.sqlserver.system.Transactions;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Lists, pauses, resumes and drops the schedules of a virtual cluster. */
@@ -44,7 +43,7 @@ public final class Schedules {
     /** Those of any virtual cluster whose keys the transaction may read. */
     public static Promise<List<ScheduleRecord>> all(KvTransaction transaction, TenantId owner) {
         ScheduleTable table = new ScheduleTable(owner);
-        return Transactions.scan(transaction, ScheduleTable.span(owner), new ArrayList<>())
+        return Transactions.scan(transaction, ScheduleTable.span(owner))
                 .map(rows -> rows.stream()
                         .map(row -> table.read(row.key(), row.value()))
                         .toList());

@@ -78,10 +78,10 @@ final class CopyRows {
             PreparedStatements.Prepared statement, List<List<Object>> rows) {
         List<Object> values = new ArrayList<>();
         rows.forEach(values::addAll);
-        return session.call(new SessionCall.RunPrepared(statement, values)).flatMap(reply -> {
+        return session.call(new SessionCall.RunPrepared(statement, values)).map(reply -> {
             Optional<SqlError> error = reply.result().error();
             count += error.isPresent() ? 0 : rows.size();
-            return Promise.ready(error);
+            return error;
         });
     }
 

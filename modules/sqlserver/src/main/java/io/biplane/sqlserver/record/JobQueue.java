@@ -32,8 +32,6 @@ public final class JobQueue {
 
     public sealed interface Entry {
         long dueAtNanos();
-
-        long id();
     }
 
     /** A schedule that is not paused. */

@@ -12,7 +12,6 @@ import io.biplane.sqlserver.record.RowCodec;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Writes and reads the {@code system.eventlog} of the context's virtual cluster. */
@@ -52,9 +51,7 @@ public final class EventLog implements EventSink {
 
     public Promise<List<Object[]>> rows() {
         return Transactions.run(
-                        context.kv(),
-                        transaction ->
-                                Transactions.scan(transaction, table.span(), new ArrayList<>()))
+                        context.kv(), transaction -> Transactions.scan(transaction, table.span()))
                 .map(pairs -> pairs.stream()
                         .map(pair -> table.read(pair.key(), pair.value()))
                         .map(entry -> new Object[] {

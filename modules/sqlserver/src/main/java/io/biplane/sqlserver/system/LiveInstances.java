@@ -13,7 +13,6 @@ import io.biplane.sqlserver.record.SystemTables;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,16 +47,15 @@ public final class LiveInstances {
             ControlContext context, KvTransaction transaction) {
         TenantId tenant = context.server().tenant();
         long nowNanos = context.server().clock().peek().wallNanos();
-        return Transactions.scan(transaction, SystemTables.sqlInstances(tenant), new ArrayList<>())
-                .map(rows -> {
-                    TreeMap<NodeId, InstanceRecord> live = new TreeMap<>();
-                    for (ScanPage.Pair row : rows) {
-                        InstanceRecord instance = InstanceRecord.decode(row.value());
-                        if (instance.expiresAtNanos() > nowNanos) {
-                            live.put(SystemTables.instanceOf(tenant, row.key()), instance);
-                        }
-                    }
-                    return live;
-                });
+        return Transactions.scan(transaction, SystemTables.sqlInstances(tenant)).map(rows -> {
+            TreeMap<NodeId, InstanceRecord> live = new TreeMap<>();
+            for (ScanPage.Pair row : rows) {
+                InstanceRecord instance = InstanceRecord.decode(row.value());
+                if (instance.expiresAtNanos() > nowNanos) {
+                    live.put(SystemTables.instanceOf(tenant, row.key()), instance);
+                }
+            }
+            return live;
+        });
     }
 }

@@ -50,7 +50,7 @@ public final class Transactions {
 
     /** All rows of {@code system.tenants}, those being dropped included, by id. */
     public static Promise<List<TenantRecord>> tenants(KvTransaction transaction) {
-        return scan(transaction, SystemTables.tenants(), new ArrayList<>()).map(rows -> {
+        return scan(transaction, SystemTables.tenants()).map(rows -> {
             List<TenantRecord> tenants = new ArrayList<>();
             for (ScanPage.Pair row : rows) {
                 tenants.add(TenantRecord.decode(SystemTables.tenantOf(row.key()), row.value()));
@@ -60,6 +60,11 @@ public final class Transactions {
     }
 
     /** All pairs of a span. */
+    public static Promise<List<ScanPage.Pair>> scan(KvTransaction transaction, Span span) {
+        return scan(transaction, span, new ArrayList<>());
+    }
+
+    /** The same, added to {@code rows}. */
     public static Promise<List<ScanPage.Pair>> scan(
             KvTransaction transaction, Span span, List<ScanPage.Pair> rows) {
         return Async.pages(
@@ -98,9 +103,10 @@ public final class Transactions {
     }
 
     /** Has this node and the others read the system's rows anew, then answers {@code Done}. */
-    public static Promise<ControlReply> published(
-            ControlContext context, CoordinatorPort.Request refresh) {
-        return context.coordinator().ask(refresh).map(refusal -> done(refusal));
+    public static Promise<ControlReply> published(ControlContext context) {
+        return context.coordinator()
+                .ask(CoordinatorPort.RefreshSystem.INSTANCE)
+                .map(Transactions::done);
     }
 
     /** {@code Done}, unless the node refused. */

@@ -75,9 +75,8 @@ public final class UserDirectory {
     }
 
     public static Promise<Stored> stored(KvTransaction transaction, TenantId tenant) {
-        return Transactions.scan(transaction, SystemTables.users(tenant), new ArrayList<>())
-                .flatMap(users -> Transactions.scan(
-                                transaction, SystemTables.roleMembers(tenant), new ArrayList<>())
+        return Transactions.scan(transaction, SystemTables.users(tenant))
+                .flatMap(users -> Transactions.scan(transaction, SystemTables.roleMembers(tenant))
                         .map(members -> stored(tenant, users, members)));
     }
 

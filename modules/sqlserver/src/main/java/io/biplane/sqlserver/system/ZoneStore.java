@@ -14,7 +14,6 @@ import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +67,7 @@ public final class ZoneStore {
     }
 
     public Promise<SortedMap<ZoneId, ZoneConfig>> stored(KvTransaction transaction) {
-        return Transactions.scan(
-                        transaction, ZoneTable.span(context.server().tenant()), new ArrayList<>())
+        return Transactions.scan(transaction, ZoneTable.span(context.server().tenant()))
                 .map(table::read);
     }
 

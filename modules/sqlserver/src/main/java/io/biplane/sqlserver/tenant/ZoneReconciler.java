@@ -16,7 +16,6 @@ import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -111,10 +110,7 @@ public final class ZoneReconciler {
             KvTransaction transaction,
             TenantId tenant,
             Supplier<Promise<SortedMap<Key, ZoneConfig>>> wanted) {
-        return Transactions.scan(
-                        transaction,
-                        SpanConfigKeys.records(ZoneTree.span(tenant)),
-                        new ArrayList<>())
+        return Transactions.scan(transaction, SpanConfigKeys.records(ZoneTree.span(tenant)))
                 .flatMap(
                         stored -> wanted.get().map(records -> write(transaction, stored, records)));
     }
