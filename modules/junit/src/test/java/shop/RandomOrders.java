@@ -10,6 +10,8 @@ import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Database;
 import io.biplane.junit.sim.Sql;
 
+import org.junit.jupiter.api.AfterEach;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -79,6 +81,15 @@ public class RandomOrders {
                     .as("orders")
                     .isEqualTo(REQUESTS.stream().map(List::of).toList());
             assertThat(mails).as("mails").doesNotHaveDuplicates();
+        }
+    }
+
+    /** It makes no retries, so it fails if faults outlast the test method. */
+    @AfterEach
+    void cleanUp(Database db) throws SQLException {
+        try (Connection connection = db.dataSource().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("DELETE FROM orders");
         }
     }
 

@@ -36,9 +36,9 @@ import java.lang.annotation.Target;
  * <p>A test with a {@code DataSource}, {@code Database} or {@code ExecutorService} parameter runs
  * an application's own JDBC code and threads in virtual time. It needs the Java agent, and has no
  * default load unless it also takes a {@code Load} or {@code History}. Its {@code Chaos} can also
- * strike the application's commits and connections, and its failure lists each connection's last
- * statements: see docs/jdbc-tests.md. With {@code biplane-spring}, a Spring Boot test is such a
- * test too, and each seed has its own context: see docs/spring.md.
+ * strike the application's commits and connections, by table or with {@code random()}, and its
+ * failure shows the SQL: see docs/jdbc-tests.md. With {@code biplane-spring}, a Spring Boot test is
+ * such a test too, and each seed has its own context: see docs/spring.md.
  *
  * <p>{@code Sql} takes bind parameters, as in {@code sql.query("SELECT v FROM t WHERE k = $1", 7)}.
  * Each call runs in a new session. For a transaction over several calls, open one with

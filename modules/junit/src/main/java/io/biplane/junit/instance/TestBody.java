@@ -72,6 +72,11 @@ public final class TestBody {
      * @return what was thrown, as {@link AlsoFailed#firstOf} tells it
      */
     public Optional<Throwable> run() {
+        return run(() -> {});
+    }
+
+    /** The same, with an action between the test method and what comes after it. */
+    public Optional<Throwable> run(Runnable afterMethod) {
         SeedContext seed = new SeedContext(
                 context,
                 frameworks.stream()
@@ -83,7 +88,7 @@ public final class TestBody {
             }
             instantiate(seed);
         })) {
-            runTest(seed);
+            runTest(seed, afterMethod);
             after(
                     seed,
                     TestInstancePreDestroyCallback.class,
@@ -93,7 +98,7 @@ public final class TestBody {
         return AlsoFailed.firstOf(seed.thrown);
     }
 
-    private void runTest(SeedContext seed) {
+    private void runTest(SeedContext seed, Runnable afterMethod) {
         if (before(seed, BeforeEachCallback.class, BeforeEachCallback::beforeEach)) {
             if (attempt(seed, () -> {
                 for (Object instance : seed.instances) {
@@ -101,7 +106,7 @@ public final class TestBody {
                             .forEach(method -> seed.invoker().invoke(method, instance));
                 }
             })) {
-                runMethod(seed);
+                runMethod(seed, afterMethod);
             }
             for (Object instance : seed.instances.reversed()) {
                 methods(instance, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)
@@ -112,7 +117,7 @@ public final class TestBody {
         after(seed, AfterEachCallback.class, AfterEachCallback::afterEach);
     }
 
-    private void runMethod(SeedContext seed) {
+    private void runMethod(SeedContext seed, Runnable afterMethod) {
         if (before(
                 seed,
                 BeforeTestExecutionCallback.class,
@@ -120,6 +125,7 @@ public final class TestBody {
             Method test = context.getRequiredTestMethod();
             attempt(seed, () -> seed.invoker().invoke(test, seed.instances.getLast()));
         }
+        afterMethod.run();
         after(
                 seed,
                 AfterTestExecutionCallback.class,

@@ -55,7 +55,7 @@ public interface Chaos {
     }
 
     /**
-     * Lets the seed choose faults for the rest of the test: lost replies to commits, commits that
+     * Lets the seed choose faults until the test method ends: lost replies to commits, commits that
      * fail with 40001, dropped connections, and nodes that are killed, paused or stopped for up to
      * three seconds. Each is a step of its own. At most two strike within ten virtual seconds, so
      * that a transaction succeeds by its third attempt.

@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.jdbc.thread.RunZone;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.instance.AlsoFailed;
+import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.TestTrace;
@@ -124,11 +125,17 @@ public final class RunningTest {
                 Stream.concat(failure.stream(), here.complaints.stream()).toList());
     }
 
-    /** The same test with application threads and JDBC connections, for {@link #lead}. */
-    public static Supplier<Optional<Throwable>> asApplication(Supplier<Optional<Throwable>> test) {
+    /**
+     * The same test with application threads and JDBC connections, for {@link #lead}. Random faults
+     * end with the test method, since the code that cleans up after it makes no retries.
+     */
+    public static Supplier<Optional<Throwable>> asApplication(TestBody body) {
         return () -> {
             here().isApplication = true;
-            return RunZone.during(() -> Application.run(here(), test));
+            return RunZone.during(() -> Application.run(
+                    here(),
+                    () -> body.run(() -> Optional.ofNullable(Application.current())
+                            .ifPresent(application -> application.faults().stopRandom()))));
         };
     }
 
