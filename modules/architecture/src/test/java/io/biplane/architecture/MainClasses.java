@@ -7,6 +7,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.util.Comparator;
 import java.util.List;
 
@@ -35,6 +40,15 @@ final class MainClasses {
         // Without classes every rule would hold.
         assertThat(written).as("classes on the class path").hasSizeGreaterThan(1_000);
         return written;
+    }
+
+    /** The class file, for what ArchUnit does not show: the operand stack and dynamic calls. */
+    static ClassModel bytecode(JavaClass type) {
+        try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+            return ClassFile.of().parse(in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The class as the JVM has it, not initialized. */
