@@ -14,15 +14,6 @@ public class InvariantViolation extends RuntimeException {
         ViolationListener.tell(this);
     }
 
-    /**
-     * For the end of a chain of {@code instanceof} over the kinds of a sealed type, which the
-     * compiler does not check: a kind was forgotten. The rules of the project find that out before
-     * it happens: the chain, or others of its class, names each kind of the sealed parameter.
-     */
-    public static InvariantViolation noCase(Object value) {
-        return new InvariantViolation("no case for " + value);
-    }
-
     /** A violation with what caused it. */
     public InvariantViolation(String message, Throwable cause) {
         super(message, cause);
