@@ -90,8 +90,11 @@ class SealedTypesTest {
 
     private static Stream<Class<?>> sealedTypesWithAKindIn(Set<String> kinds) {
         return MainClasses.written().stream()
+                // Before loading: some classes need an optional library, such as Spring.
+                .filter(type -> MainClasses.bytecode(type)
+                        .findAttribute(Attributes.permittedSubclasses())
+                        .isPresent())
                 .<Class<?>>map(MainClasses::load)
-                .filter(Class::isSealed)
                 .filter(type -> Stream.of(type.getPermittedSubclasses())
                         .map(Class::getName)
                         .anyMatch(kinds::contains));

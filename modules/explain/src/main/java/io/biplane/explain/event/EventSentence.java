@@ -1,8 +1,10 @@
 package io.biplane.explain.event;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,11 +15,11 @@ import java.util.regex.Pattern;
  * @param template has {@code {host}} and the event's fields in braces, and details in brackets
  * @param isNotable whether the console shows the event by default
  */
-public record EventSentence(String template, boolean isNotable) {
+public record EventSentence(String kind, String template, boolean isNotable) {
     private static final Pattern FIELD = Pattern.compile("\\{(\\w+)}");
     private static final Pattern DETAIL = Pattern.compile("\\[([^]]*)]");
 
-    private static final Map<String, EventSentence> BY_KIND = Map.ofEntries(
+    private static final List<EventSentence> ALL = List.of(
             notable("host.kill", "{host} was killed"),
             notable("host.power_off", "{host} lost power"),
             notable("host.exit", "the process of {host} exited"),
@@ -125,12 +127,18 @@ public record EventSentence(String template, boolean isNotable) {
                     "wall.refused",
                     "{batches} batches of {tenant} for the keys of {against} were refused"));
 
-    private static Map.Entry<String, EventSentence> notable(String kind, String template) {
-        return Map.entry(kind, new EventSentence(template, true));
+    private static final Map<String, EventSentence> BY_KIND = new TreeMap<>();
+
+    static {
+        ALL.forEach(sentence -> BY_KIND.put(sentence.kind(), sentence));
     }
 
-    private static Map.Entry<String, EventSentence> routine(String kind, String template) {
-        return Map.entry(kind, new EventSentence(template, false));
+    private static EventSentence notable(String kind, String template) {
+        return new EventSentence(kind, template, true);
+    }
+
+    private static EventSentence routine(String kind, String template) {
+        return new EventSentence(kind, template, false);
     }
 
     /** Empty for a kind without a sentence. */
