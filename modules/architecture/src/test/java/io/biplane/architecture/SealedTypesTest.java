@@ -35,6 +35,7 @@ class SealedTypesTest {
     /** Only code that builds a {@code Receive} counts, so a sender cannot hide a gap. */
     @Test
     void an_actor_has_a_handler_for_each_of_its_messages() {
+        Set<String> byClass = new TreeSet<>();
         Set<String> handled = new TreeSet<>();
         MainClasses.ALL.stream()
                 .flatMap(type -> type.getCodeUnits().stream())
@@ -42,13 +43,14 @@ class SealedTypesTest {
                         .anyMatch(call -> call.getName().startsWith("onMessage")))
                 .forEach(code -> {
                     code.getReferencedClassObjects()
-                            .forEach(kind -> handled.add(kind.getRawType().getName()));
+                            .forEach(kind -> byClass.add(kind.getRawType().getName()));
                     code.getFieldAccesses().stream()
                             .map(JavaFieldAccess::getTargetOwner)
                             .filter(JavaClass::isEnum)
                             .forEach(kind -> handled.add(kind.getName()));
                 });
-        List<Class<?>> protocols = sealedTypesWithAKindIn(handled).toList();
+        handled.addAll(byClass);
+        List<Class<?>> protocols = sealedTypesWithAKindIn(byClass).toList();
 
         assertThat(protocols).as("actors' protocols").hasSizeGreaterThan(20);
         assertThat(protocols.stream()

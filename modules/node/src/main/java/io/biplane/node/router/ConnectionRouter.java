@@ -11,6 +11,7 @@ import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.config.NodeView;
 import io.biplane.sqlserver.connect.ConnectProtocol;
+import io.biplane.sqlserver.connect.ConnectProtocol.WaitedEnough;
 import io.biplane.sqlserver.connect.RoutingTable;
 import io.biplane.sqlserver.cost.SqlCostModel;
 
@@ -27,8 +28,6 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
     private static final String HINT =
             "Double check your \"-ccluster=\" connection option or your \"cluster:\" database name"
                     + " prefix.";
-
-    private static final ConnectProtocol.Command WAITED = ConnectProtocol.WaitedEnough.INSTANCE;
 
     private final Setup setup;
     private final TimerScheduler<ConnectProtocol.Command> timers;
@@ -80,7 +79,7 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
                 .onMessage(ConnectProtocol.Identify.class, this::onConnect)
                 .onMessage(ConnectProtocol.Admit.class, this::onConnect)
                 .onMessageEquals(ConnectProtocol.RoutesChanged.INSTANCE, this::onRoutesChanged)
-                .onMessageEquals(WAITED, this::onWaitedEnough)
+                .onMessageEquals(WaitedEnough.INSTANCE, this::onWaitedEnough)
                 .build();
     }
 
@@ -102,8 +101,9 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
             case RoutingTable.Drained _ -> request.replyTo().tell(ConnectProtocol.Refused.DRAINING);
             case RoutingTable.Wait _ -> {
                 waiting.add(request);
-                if (!timers.isTimerActive(WAITED)) {
-                    timers.startSingleTimer(WAITED, setup.defaultWait().get());
+                if (!timers.isTimerActive(WaitedEnough.INSTANCE)) {
+                    timers.startSingleTimer(
+                            WaitedEnough.INSTANCE, setup.defaultWait().get());
                 }
             }
         }
@@ -113,7 +113,7 @@ public final class ConnectionRouter extends AbstractBehavior<ConnectProtocol.Com
     private Behavior<ConnectProtocol.Command> onRoutesChanged() {
         takeWaiting().forEach(this::onConnect);
         if (waiting.isEmpty()) {
-            timers.cancel(WAITED);
+            timers.cancel(WaitedEnough.INSTANCE);
         }
         return this;
     }
