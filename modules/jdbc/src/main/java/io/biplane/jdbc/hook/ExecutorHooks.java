@@ -1,5 +1,7 @@
 package io.biplane.jdbc.hook;
 
+import io.biplane.jdbc.substitute.FairWaits.Waiting;
+import io.biplane.jdbc.substitute.SimCommonPool;
 import io.biplane.jdbc.substitute.SimScheduledPool;
 import io.biplane.jdbc.substitute.SimSynchronousQueue;
 import io.biplane.jdbc.substitute.SimThreadPool;
@@ -12,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -100,7 +103,7 @@ public final class ExecutorHooks {
     @Replaces
     public static <V> V get(Future<V> future) throws InterruptedException, ExecutionException {
         if (isOfJdk(future)) {
-            Waits.until(FUTURE, future::isDone);
+            await(future, Waits.FOREVER);
         }
         return future.get();
     }
@@ -108,7 +111,7 @@ public final class ExecutorHooks {
     @Replaces
     public static <V> V get(Future<V> future, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
-        if (isOfJdk(future) && !Waits.until(FUTURE, future::isDone, unit.toNanos(timeout))) {
+        if (isOfJdk(future) && !await(future, unit.toNanos(timeout))) {
             throw new TimeoutException();
         }
         return future.get(timeout, unit);
@@ -116,8 +119,16 @@ public final class ExecutorHooks {
 
     @Replaces
     public static <V> V join(CompletableFuture<V> future) {
-        Waits.uninterruptibly(FUTURE, future::isDone, Waits.FOREVER);
+        awaitUninterruptibly(future);
         return future.join();
+    }
+
+    @Replaces
+    public static <V> V join(ForkJoinTask<V> task) {
+        if (SimCommonPool.hasMade(task)) {
+            awaitUninterruptibly(task);
+        }
+        return task.join();
     }
 
     @Replaces
@@ -143,7 +154,10 @@ public final class ExecutorHooks {
     public static Executor delayedExecutor(long delay, TimeUnit unit) {
         Executor real = CompletableFuture.delayedExecutor(delay, unit);
         return task -> {
-            if (!onTimeout(new CompletableFuture<>(), unit.toNanos(delay), task)) {
+            if (!onTimeout(
+                    new CompletableFuture<>(),
+                    unit.toNanos(delay),
+                    () -> commonPool().execute(task))) {
                 real.execute(task);
             }
         };
@@ -165,21 +179,35 @@ public final class ExecutorHooks {
         return Turns.current() != null;
     }
 
-    /** The executor of asynchronous stages that name none: a daemon thread for each task. */
-    public static Executor commonPool() {
-        return task -> {
-            Turns turns = Turns.current();
-            if (turns == null) {
-                ForkJoinPool.commonPool().execute(task);
-            } else {
-                turns.spawn("async", task);
-            }
-        };
+    @Replaces(staticOf = ForkJoinPool.class)
+    public static ForkJoinPool commonPool() {
+        return isSimulated() ? SimCommonPool.INSTANCE : ForkJoinPool.commonPool();
+    }
+
+    @Replaces(staticOf = ForkJoinPool.class)
+    public static int getCommonPoolParallelism() {
+        return isSimulated() ? SimCommonPool.PARALLELISM : ForkJoinPool.getCommonPoolParallelism();
     }
 
     /** Other futures are left to their own code. */
     private static boolean isOfJdk(Future<?> future) {
-        return future instanceof CompletableFuture || future instanceof FutureTask;
+        return future instanceof CompletableFuture
+                || future instanceof FutureTask
+                || isSimulated() && SimCommonPool.hasMade(future);
+    }
+
+    private static boolean await(Future<?> future, long timeoutNanos) throws InterruptedException {
+        Waiting<InterruptedException> waiting = isDone -> Waits.until(FUTURE, isDone, timeoutNanos);
+        return future instanceof FutureTask || !isSimulated()
+                ? waiting.until(future::isDone)
+                : SimCommonPool.managed(future::isDone, waiting);
+    }
+
+    private static void awaitUninterruptibly(Future<?> future) {
+        if (isSimulated()) {
+            SimCommonPool.managed(
+                    future::isDone, isDone -> Waits.uninterruptibly(FUTURE, isDone, Waits.FOREVER));
+        }
     }
 
     /** Runs an action after a timeout unless the future is done first; false outside a run. */

@@ -1,5 +1,6 @@
 package io.biplane.jdbc.hook;
 
+import io.biplane.jdbc.substitute.SimCommonPool;
 import io.biplane.jdbc.thread.AppThread;
 import io.biplane.jdbc.thread.Clocks;
 import io.biplane.jdbc.thread.Turns;
@@ -13,9 +14,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Starting, joining, interrupting, sleeping and parking. */
 public final class ThreadHooks {
-    /** The processors that an application sees, so that its pools are the same on any machine. */
-    private static final int PROCESSORS = 4;
-
     private ThreadHooks() {}
 
     @Replaces
@@ -178,7 +176,7 @@ public final class ThreadHooks {
 
     @Replaces
     public static int availableProcessors(Runtime runtime) {
-        return Turns.current() == null ? runtime.availableProcessors() : PROCESSORS;
+        return Turns.current() == null ? runtime.availableProcessors() : SimCommonPool.PROCESSORS;
     }
 
     /** The timeout of {@code join} and {@code wait}, for which zero means none. */

@@ -17,7 +17,8 @@ import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** Monitors, latches, semaphores and blocking queues. */
 public final class WaitHooks {
@@ -141,10 +142,51 @@ public final class WaitHooks {
 
     private static <E extends Exception> boolean awaitPermits(
             Semaphore semaphore, int permits, FairWaits.Waiting<E> waiting) throws E {
-        BooleanSupplier isFree = () -> semaphore.availablePermits() >= permits;
-        return AppThread.current() != null && semaphore.isFair()
-                ? FairWaits.await(semaphore, false, isFree, waiting)
-                : waiting.until(isFree);
+        return FairWaits.awaitExclusive(
+                semaphore,
+                semaphore.isFair(),
+                () -> semaphore.availablePermits() >= permits,
+                waiting);
+    }
+
+    @Replaces
+    public static int getQueueLength(Semaphore semaphore) {
+        return semaphore.getQueueLength() + FairWaits.waitersOf(semaphore).size();
+    }
+
+    @Replaces
+    public static boolean hasQueuedThreads(Semaphore semaphore) {
+        return getQueueLength(semaphore) > 0;
+    }
+
+    @Replaces
+    public static int getQueueLength(ReentrantLock lock) {
+        return lock.getQueueLength() + FairWaits.waitersOf(lock).size();
+    }
+
+    @Replaces
+    public static boolean hasQueuedThreads(ReentrantLock lock) {
+        return getQueueLength(lock) > 0;
+    }
+
+    @Replaces
+    public static boolean hasQueuedThread(ReentrantLock lock, Thread thread) {
+        return lock.hasQueuedThread(thread) || FairWaits.waitersOf(lock).contains(thread);
+    }
+
+    @Replaces
+    public static int getQueueLength(ReentrantReadWriteLock lock) {
+        return lock.getQueueLength() + FairWaits.waitersOf(lock).size();
+    }
+
+    @Replaces
+    public static boolean hasQueuedThreads(ReentrantReadWriteLock lock) {
+        return getQueueLength(lock) > 0;
+    }
+
+    @Replaces
+    public static boolean hasQueuedThread(ReentrantReadWriteLock lock, Thread thread) {
+        return lock.hasQueuedThread(thread) || FairWaits.waitersOf(lock).contains(thread);
     }
 
     @Replaces

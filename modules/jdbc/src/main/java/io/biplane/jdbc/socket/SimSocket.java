@@ -21,7 +21,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 
 /** A connected socket whose reads and writes block in virtual time. */
 final class SimSocket extends Socket {
@@ -91,12 +90,11 @@ final class SimSocket extends Socket {
     }
 
     private int read(byte[] target, int offset, int length) throws IOException {
-        long timeout =
-                timeoutMillis == 0 ? Waits.FOREVER : TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        if (!Waits.forNetwork(
+        if (!NetworkWaits.until(
                 "a reply on connection " + number,
                 () -> !received.isEmpty() || isOver(),
-                timeout)) {
+                NetworkWaits.timeout(timeoutMillis),
+                this::close)) {
             throw new SocketTimeoutException("Read timed out");
         }
         ByteBuffer first = received.peek();
@@ -123,10 +121,11 @@ final class SimSocket extends Socket {
     private void write(byte[] source, int offset, int length) throws IOException {
         int end = offset + length;
         for (int next = offset; next < end; ) {
-            Waits.forNetwork(
+            NetworkWaits.until(
                     "room to write on connection " + number,
                     () -> room() > 0 || isOver(),
-                    Waits.FOREVER);
+                    Waits.FOREVER,
+                    this::close);
             if (isClosed || isReset) {
                 throw new SocketException(isClosed ? "Socket closed" : "Broken pipe");
             }

@@ -7,18 +7,29 @@ import java.util.Properties;
 
 import javax.net.SocketFactory;
 
-/** The {@code socketFactory} of a {@link JdbcAddress}. Its sockets are already connected. */
+/**
+ * The {@code socketFactory} of a {@link JdbcAddress}. Its sockets are already connected, since
+ * pgjdbc would resolve the host name before it connects one.
+ */
 public final class SimSocketFactory extends SocketFactory {
+    /** That of pgjdbc. */
+    private static final String DEFAULT_CONNECT_TIMEOUT = "10";
+
     private final String port;
+
+    /** In seconds. pgjdbc rejects a bad value before it asks for a socket. */
+    private final String connectTimeout;
 
     /** Called by pgjdbc with the properties of the connection. */
     public SimSocketFactory(Properties properties) {
         this.port = properties.getProperty("socketFactoryArg", "");
+        this.connectTimeout = properties.getProperty("connectTimeout", DEFAULT_CONNECT_TIMEOUT);
     }
 
     @Override
     public Socket createSocket() throws IOException {
-        return Sockets.current().open(port);
+        return Sockets.current()
+                .open(port, NetworkWaits.timeout(1_000L * Integer.parseInt(connectTimeout)));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.biplane.testbed.border.Border;
 import io.biplane.testbed.border.BorderInput;
 import io.biplane.testbed.border.BorderOutput;
 
+import java.io.IOException;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +84,9 @@ public final class Sockets {
         List.copyOf(open.values()).forEach(SimSocket::hangUp);
     }
 
-    SimSocket open(String port) throws SocketException {
+    SimSocket open(String port, long connectTimeoutNanos) throws IOException {
         checkCaller();
+        NetworkWaits.forHandshake(simulation.network(), port, connectTimeoutNanos);
         SimSocket socket = new SimSocket(this, ++opened, port);
         open.put(opened, socket);
         ConnectionSecrets secrets = new ConnectionSecrets(

@@ -33,19 +33,49 @@ public final class FairWaits {
     public static <E extends Exception> boolean await(
             Object resource, boolean isShared, BooleanSupplier isFree, Waiting<E> waiting)
             throws E {
+        return await(resource, true, isShared, isFree, waiting);
+    }
+
+    /** Like {@link #await}, but unless the resource is fair, the request only joins the queue. */
+    public static <E extends Exception> boolean awaitExclusive(
+            Object resource, boolean isFair, BooleanSupplier isFree, Waiting<E> waiting) throws E {
+        return await(resource, isFair, false, isFree, waiting);
+    }
+
+    /** The threads of the caller's run that wait for a lock or semaphore. */
+    public static List<Thread> waitersOf(Object resource) {
         Turns turns = Turns.current();
-        if (turns == null) {
+        return turns == null
+                ? List.of()
+                : requestsOf(turns).stream()
+                        .filter(request -> request.resource() == resource)
+                        .map(Request::thread)
+                        .toList();
+    }
+
+    private static <E extends Exception> boolean await(
+            Object resource,
+            boolean isFair,
+            boolean isShared,
+            BooleanSupplier isFree,
+            Waiting<E> waiting)
+            throws E {
+        Turns turns = Turns.current();
+        if (turns == null || !isFair && isFree.getAsBoolean()) {
             return true;
         }
-        List<Request> requests =
-                turns.local(FairWaits.class, FairWaits.class, FairWaits::new).requests;
+        List<Request> requests = requestsOf(turns);
         Request own = new Request(Thread.currentThread(), resource, isShared);
         requests.add(own);
         try {
-            return waiting.until(() -> isFree.getAsBoolean() && isNext(own, requests));
+            return waiting.until(() -> isFree.getAsBoolean() && (!isFair || isNext(own, requests)));
         } finally {
             requests.removeIf(request -> request.thread() == own.thread());
         }
+    }
+
+    private static List<Request> requestsOf(Turns turns) {
+        return turns.local(FairWaits.class, FairWaits.class, FairWaits::new).requests;
     }
 
     private static boolean isNext(Request own, List<Request> requests) {

@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Waits until a queue of the JDK would not block. Other queues are left to their own code.
@@ -28,14 +29,20 @@ public final class QueueWaits {
         if (queue instanceof DelayQueue<?> delays && Turns.current() != null) {
             return forExpiry(delays, Waits.deadline(timeoutNanos));
         }
-        return !isPlain(queue) || Waits.until(ELEMENT, () -> !queue.isEmpty(), timeoutNanos);
+        return !isPlain(queue) || until(ELEMENT, () -> !queue.isEmpty(), timeoutNanos);
     }
 
     public static boolean forRoom(BlockingQueue<?> queue, long timeoutNanos)
             throws InterruptedException {
         return !isPlain(queue)
-                || Waits.until(
-                        "room in a queue", () -> queue.remainingCapacity() > 0, timeoutNanos);
+                || until("room in a queue", () -> queue.remainingCapacity() > 0, timeoutNanos);
+    }
+
+    private static boolean until(String what, BooleanSupplier isOver, long timeoutNanos)
+            throws InterruptedException {
+        return timeoutNanos == Waits.FOREVER
+                ? SimCommonPool.managed(isOver, same -> Waits.until(what, same, timeoutNanos))
+                : Waits.until(what, isOver, timeoutNanos);
     }
 
     private static boolean forExpiry(DelayQueue<?> queue, long deadlineNanos)

@@ -41,7 +41,8 @@ final class SimCondition implements Condition {
         if (Turns.current() == null) {
             real.await();
         } else {
-            await(Waits.FOREVER, TimeUnit.NANOSECONDS);
+            unlocked(isSignalled -> SimCommonPool.managed(
+                    isSignalled, isOver -> Waits.until(WHAT, isOver, Waits.FOREVER)));
         }
     }
 
@@ -50,7 +51,8 @@ final class SimCondition implements Condition {
         if (Turns.current() == null) {
             real.awaitUninterruptibly();
         } else {
-            unlocked(isSignalled -> Waits.uninterruptibly(WHAT, isSignalled, Waits.FOREVER));
+            unlocked(isSignalled -> SimCommonPool.managed(
+                    isSignalled, isOver -> Waits.uninterruptibly(WHAT, isOver, Waits.FOREVER)));
         }
     }
 

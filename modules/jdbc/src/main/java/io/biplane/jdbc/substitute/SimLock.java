@@ -54,12 +54,8 @@ public class SimLock extends ReentrantLock {
     }
 
     private <E extends Exception> boolean await(Waiting<E> waiting) throws E {
-        if (isHeldByCurrentThread()) {
-            return true;
-        }
-        return isFair()
-                ? FairWaits.await(this, false, this::isFreeInRun, waiting)
-                : isFreeInRun() || waiting.until(this::isFreeInRun);
+        return isHeldByCurrentThread()
+                || FairWaits.awaitExclusive(this, isFair(), this::isFreeInRun, waiting);
     }
 
     /** A thread of another run may hold a static lock. Waiting for it must not affect this run. */

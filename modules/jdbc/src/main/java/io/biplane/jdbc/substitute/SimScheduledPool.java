@@ -24,7 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A scheduled pool in virtual time. The JDK's queue of delayed tasks cannot be replaced, so tasks
- * from application threads go to a second pool with the same settings.
+ * from application threads go to a second pool with the same settings. The JDK's pool is shut down
+ * when the second has terminated, so that {@link #terminated} is called after the last task.
  */
 public class SimScheduledPool extends ScheduledThreadPoolExecutor {
     private final AtomicLong sequence = new AtomicLong();
@@ -89,6 +90,7 @@ public class SimScheduledPool extends ScheduledThreadPoolExecutor {
         if (isShutdown()) {
             getRejectedExecutionHandler().rejectedExecution(task, this);
         } else {
+            workers.followSettings();
             workers.getQueue().add(task);
             workers.prestartCoreThread();
         }
@@ -97,7 +99,6 @@ public class SimScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public void shutdown() {
-        super.shutdown();
         for (Runnable queued : List.copyOf(workers.getQueue())) {
             RunnableScheduledFuture<?> task = (RunnableScheduledFuture<?>) queued;
             boolean isKept = task.isPeriodic()
@@ -114,9 +115,21 @@ public class SimScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public List<Runnable> shutdownNow() {
-        List<Runnable> waiting = new ArrayList<>(super.shutdownNow());
+        boolean isUsedOutsideRuns = super.getPoolSize() > 0 || !super.getQueue().isEmpty();
+        List<Runnable> waiting =
+                new ArrayList<>(isUsedOutsideRuns ? super.shutdownNow() : List.of());
         waiting.addAll(workers.shutdownNow());
         return waiting;
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return workers.isShutdown() || super.isShutdown();
+    }
+
+    @Override
+    public boolean isTerminating() {
+        return isShutdown() && !isTerminated();
     }
 
     @Override
@@ -142,7 +155,28 @@ public class SimScheduledPool extends ScheduledThreadPoolExecutor {
     @Override
     public void setCorePoolSize(int core) {
         super.setCorePoolSize(core);
-        workers.setCorePoolSize(Math.max(1, core));
+        workers.followSettings();
+    }
+
+    @Override
+    public void purge() {
+        super.purge();
+        workers.purge();
+    }
+
+    @Override
+    public int getPoolSize() {
+        return super.getPoolSize() + workers.getPoolSize();
+    }
+
+    @Override
+    public int getLargestPoolSize() {
+        return super.getLargestPoolSize() + workers.getLargestPoolSize();
+    }
+
+    @Override
+    public long getTaskCount() {
+        return super.getTaskCount() + workers.getTaskCount();
     }
 
     @Override
@@ -211,6 +245,23 @@ public class SimScheduledPool extends ScheduledThreadPoolExecutor {
                             task -> SimScheduledPool.this.getThreadFactory().newThread(task));
         }
 
+        /** A pool of size 0 has one thread while it has tasks. */
+        void followSettings() {
+            SimScheduledPool outer = SimScheduledPool.this;
+            if (getCorePoolSize() != Math.max(1, outer.getCorePoolSize())) {
+                setCorePoolSize(Math.max(1, outer.getCorePoolSize()));
+            }
+            setKeepAliveTime(
+                    Math.max(1, outer.getKeepAliveTime(TimeUnit.MILLISECONDS)),
+                    TimeUnit.MILLISECONDS);
+            allowCoreThreadTimeOut(outer.getCorePoolSize() == 0 || outer.allowsCoreThreadTimeOut());
+        }
+
+        @Override
+        protected void terminated() {
+            SimScheduledPool.super.shutdown();
+        }
+
         @Override
         protected void beforeExecute(Thread thread, Runnable task) {
             SimScheduledPool.this.beforeExecute(thread, task);
@@ -248,6 +299,7 @@ public class SimScheduledPool extends ScheduledThreadPoolExecutor {
                     cancel(false);
                 } else {
                     workers.getQueue().add(queued);
+                    workers.prestartCoreThread();
                 }
             }
         }
@@ -255,7 +307,9 @@ public class SimScheduledPool extends ScheduledThreadPoolExecutor {
         @Override
         public boolean cancel(boolean mayInterrupt) {
             boolean isCancelled = super.cancel(mayInterrupt);
-            workers.remove(queued);
+            if (isCancelled && getRemoveOnCancelPolicy()) {
+                workers.remove(queued);
+            }
             return isCancelled;
         }
 

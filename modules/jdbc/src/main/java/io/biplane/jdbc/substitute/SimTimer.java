@@ -4,18 +4,32 @@ import io.biplane.jdbc.thread.Clocks;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 
+import java.util.Comparator;
 import java.util.Date;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
 
 /**
- * A timer in virtual time. Each task waits on a thread of the run that scheduled it, so seeds that
- * share a timer, such as pgjdbc's, do not affect each other. Tasks still run one at a time.
+ * A timer in virtual time. Each run has its own queue and thread, so seeds that share a timer, such
+ * as pgjdbc's, do not affect each other. That thread is a daemon, and ends when no task is left.
  */
 public class SimTimer extends Timer {
+    private static final String UNNAMED = "Timer-0";
+
+    private final String name;
     private volatile boolean isCancelled;
+
+    /** @param dueMillis wall time */
+    private record Entry(
+            SimTimerTask task,
+            long dueMillis,
+            long number,
+            long periodMillis,
+            boolean isFixedRate) {}
 
     public SimTimer() {
         this(false);
@@ -23,6 +37,7 @@ public class SimTimer extends Timer {
 
     public SimTimer(boolean isDaemon) {
         super(isDaemon || Turns.current() != null);
+        this.name = UNNAMED;
     }
 
     public SimTimer(String name) {
@@ -31,46 +46,47 @@ public class SimTimer extends Timer {
 
     public SimTimer(String name, boolean isDaemon) {
         super(name, isDaemon || Turns.current() != null);
+        this.name = name;
     }
 
     @Override
     public void schedule(TimerTask task, long delay) {
-        if (!simulate(task, delay, 0, false)) {
+        if (!simulate(task, after(delay), 0, false)) {
             super.schedule(task, delay);
         }
     }
 
     @Override
     public void schedule(TimerTask task, Date time) {
-        if (!simulate(task, until(time), 0, false)) {
+        if (!simulate(task, time.getTime(), 0, false)) {
             super.schedule(task, time);
         }
     }
 
     @Override
     public void schedule(TimerTask task, long delay, long period) {
-        if (period <= 0 || !simulate(task, delay, period, false)) {
+        if (period <= 0 || !simulate(task, after(delay), period, false)) {
             super.schedule(task, delay, period);
         }
     }
 
     @Override
     public void schedule(TimerTask task, Date first, long period) {
-        if (period <= 0 || !simulate(task, until(first), period, false)) {
+        if (period <= 0 || !simulate(task, first.getTime(), period, false)) {
             super.schedule(task, first, period);
         }
     }
 
     @Override
     public void scheduleAtFixedRate(TimerTask task, long delay, long period) {
-        if (period <= 0 || !simulate(task, delay, period, true)) {
+        if (period <= 0 || !simulate(task, after(delay), period, true)) {
             super.scheduleAtFixedRate(task, delay, period);
         }
     }
 
     @Override
     public void scheduleAtFixedRate(TimerTask task, Date first, long period) {
-        if (period <= 0 || !simulate(task, until(first), period, true)) {
+        if (period <= 0 || !simulate(task, first.getTime(), period, true)) {
             super.scheduleAtFixedRate(task, first, period);
         }
     }
@@ -81,57 +97,84 @@ public class SimTimer extends Timer {
         super.cancel();
     }
 
-    private static long until(Date time) {
-        return Math.max(0, time.getTime() - Clocks.currentTimeMillis());
+    /** Negative for a delay that the JDK rejects. */
+    private static long after(long delayMillis) {
+        return delayMillis < 0 ? -1 : Clocks.currentTimeMillis() + delayMillis;
     }
 
     /** Returns false if the JDK's timer has to take the task, or to reject it. */
     private boolean simulate(
-            TimerTask any, long delayMillis, long periodMillis, boolean isFixedRate) {
+            TimerTask any, long dueMillis, long periodMillis, boolean isFixedRate) {
         Turns turns = Turns.current();
-        if (turns == null
-                || delayMillis < 0
-                || isCancelled
-                || !(any instanceof SimTimerTask task)) {
+        if (turns == null || dueMillis < 0 || isCancelled || !(any instanceof SimTimerTask task)) {
             return false;
         }
-        if (task.isPending || task.isCancelled) {
+        Schedule schedule = turns.local(this, Schedule.class, Schedule::new);
+        if (schedule.hasFailed) {
+            throw new IllegalStateException("Timer already cancelled.");
+        }
+        if (task.isCancelled || task.isPending || task.scheduledMillis.isPresent()) {
             throw new IllegalStateException("Task already scheduled or cancelled");
         }
-        task.isPending = true;
-        long due = Waits.deadline(TimeUnit.MILLISECONDS.toNanos(delayMillis));
-        Lock running = turns.local(this, Lock.class, SimLock::new);
-        turns.spawn(
-                "timer",
-                () -> run(
-                        task,
-                        running,
-                        due,
-                        TimeUnit.MILLISECONDS.toNanos(periodMillis),
-                        isFixedRate));
+        schedule.add(task, dueMillis, periodMillis, isFixedRate);
+        if (!schedule.hasThread) {
+            schedule.hasThread = true;
+            turns.spawn(name, schedule::run);
+        }
         return true;
     }
 
-    private void run(
-            SimTimerTask task,
-            Lock running,
-            long firstNanos,
-            long periodNanos,
-            boolean isFixedRate) {
-        long due = firstNanos;
-        while (task.isPending) {
-            Waits.uninterruptibly(
-                    "a timer", () -> task.isCancelled || isCancelled, Waits.remaining(due));
-            running.lock();
+    /** The tasks of one run. */
+    private final class Schedule {
+        private final Queue<Entry> entries = new PriorityQueue<>(
+                Comparator.comparingLong(Entry::dueMillis).thenComparingLong(Entry::number));
+
+        private long added;
+        private boolean hasThread;
+
+        /** A task that throws ends the timer. */
+        private boolean hasFailed;
+
+        void add(SimTimerTask task, long dueMillis, long periodMillis, boolean isFixedRate) {
+            task.isPending = true;
+            entries.add(new Entry(task, dueMillis, added++, periodMillis, isFixedRate));
+        }
+
+        void run() {
             try {
-                if (task.isCancelled || isCancelled) {
-                    return;
+                while (!entries.isEmpty() && !isCancelled) {
+                    step(entries.element());
                 }
-                task.isPending = periodNanos > 0;
-                due = isFixedRate ? due + periodNanos : Waits.deadline(periodNanos);
+            } catch (RuntimeException | Error thrown) {
+                hasFailed = true;
+                throw thrown;
+            }
+            hasThread = false;
+        }
+
+        private void step(Entry next) {
+            SimTimerTask task = next.task();
+            long now = Clocks.currentTimeMillis();
+            if (task.isCancelled) {
+                entries.remove();
+            } else if (now < next.dueMillis()) {
+                Waits.uninterruptibly(
+                        "a timer",
+                        () -> task.isCancelled || isCancelled || !next.equals(entries.peek()),
+                        TimeUnit.MILLISECONDS.toNanos(next.dueMillis() - now));
+            } else {
+                entries.remove();
+                task.isPending = false;
+                long from = next.periodMillis() > 0 && !next.isFixedRate() ? now : next.dueMillis();
+                task.scheduledMillis = OptionalLong.of(from);
+                if (next.periodMillis() > 0) {
+                    add(
+                            task,
+                            from + Math.min(next.periodMillis(), Long.MAX_VALUE / 2),
+                            next.periodMillis(),
+                            next.isFixedRate());
+                }
                 task.run();
-            } finally {
-                running.unlock();
             }
         }
     }

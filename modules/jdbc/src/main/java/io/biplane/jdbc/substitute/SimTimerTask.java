@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import java.util.OptionalLong;
 import java.util.TimerTask;
 
 /** A timer task whose state {@link SimTimer} can read. */
@@ -9,7 +10,15 @@ public abstract class SimTimerTask extends TimerTask {
 
     volatile boolean isCancelled;
 
+    /** The wall time of its latest run by a {@link SimTimer}, as it was scheduled. */
+    volatile OptionalLong scheduledMillis = OptionalLong.empty();
+
     protected SimTimerTask() {}
+
+    @Override
+    public long scheduledExecutionTime() {
+        return scheduledMillis.orElseGet(super::scheduledExecutionTime);
+    }
 
     @Override
     public boolean cancel() {

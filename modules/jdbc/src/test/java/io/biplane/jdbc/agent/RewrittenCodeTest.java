@@ -82,8 +82,14 @@ class RewrittenCodeTest {
     }
 
     private static Object call(String program) {
+        return call(REWRITING, program);
+    }
+
+    /** @param program a method of {@code Programs}, or {@code Class.method} */
+    private static Object call(ClassLoader loader, String program) {
+        String[] name = (program.contains(".") ? program : "Programs." + program).split("\\.", 2);
         try {
-            Method method = REWRITING.loadClass("sample.Programs").getDeclaredMethod(program);
+            Method method = loader.loadClass("sample." + name[0]).getDeclaredMethod(name[1]);
             method.setAccessible(true);
             return method.invoke(null);
         } catch (InvocationTargetException thrown) {
@@ -119,7 +125,15 @@ class RewrittenCodeTest {
     }
 
     static Stream<String> programs() {
-        return Arrays.stream(sample.Programs.class.getDeclaredMethods())
+        return publicMethodsOf(sample.Programs.class);
+    }
+
+    static Stream<String> probes() {
+        return publicMethodsOf(sample.Probes.class);
+    }
+
+    private static Stream<String> publicMethodsOf(Class<?> type) {
+        return Arrays.stream(type.getDeclaredMethods())
                 .filter(method -> Modifier.isPublic(method.getModifiers()))
                 .map(Method::getName)
                 .sorted();
@@ -142,6 +156,17 @@ class RewrittenCodeTest {
         }
         if (program.startsWith("random_")) {
             assertThat(results.stream().distinct()).hasSizeGreaterThan(2);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("probes")
+    void simulated_threads_give_the_answers_of_real_ones(String probe) {
+        Object real = call(RewrittenCodeTest.class.getClassLoader(), "Probes." + probe);
+        assertThat(real).isInstanceOf(List.class);
+        assertThat(call("Probes." + probe)).as("rewritten, outside a run").isEqualTo(real);
+        for (long seed = 1; seed <= 5; seed++) {
+            assertThat(run("Probes." + probe, seed)).isEqualTo(new Outcome(real, List.of()));
         }
     }
 
