@@ -133,6 +133,7 @@ final class Search {
                 "biplane.seeds",
                 results.size() + " of " + plan.seeds()
                         + (skipped.isEmpty() ? "" : ", " + skipped.size() + " skipped"));
+        claims.publishUncaught(context);
         if (results.size() < plan.seeds()) {
             throw failure(String.format(
                     java.util.Locale.ROOT,

@@ -92,8 +92,8 @@ record SeedInvocation(
         begins.run();
         long seed = wanted.seed();
         Path folder = plan.folders().report(plan.test().ofPackage(), seed);
-        Trial trial = new Trial(
-                plan, new TestBody(context), alone.map(Search::claims).orElseGet(Claims::new));
+        Claims claims = alone.map(Search::claims).orElseGet(Claims::new);
+        Trial trial = new Trial(plan, new TestBody(context), claims);
         Run run = reported(trial, wanted.part(), folder);
         String repeated = "";
         if (plan.test().isApplication()) {
@@ -109,6 +109,7 @@ record SeedInvocation(
         }
         TrialResult result = run.result();
         plan.publishDigest(result, context);
+        claims.publishUncaught(context);
         if (result.isBroken()) {
             // A known bug is looked at when its seed is asked for, and costs one run until then.
             boolean isKnown = (!why.isEmpty() || alone.isPresent()) && plan.isKnownBug(result);

@@ -80,8 +80,10 @@ final class Application implements VirtualTime, Sockets.Listener {
     }
 
     /** Runs a test with the calling thread as its first application thread. */
-    static Optional<Throwable> run(RunningTest test, Supplier<Optional<Throwable>> body) {
+    static Optional<Throwable> run(
+            RunningTest test, Class<?> type, Supplier<Optional<Throwable>> body) {
         Application application = new Application(test);
+        application.turns.libraries().setTest(type);
         return SeedThread.watched(
                 new Watchdog(application.turns)::check, () -> application.run(body));
     }
@@ -124,6 +126,8 @@ final class Application implements VirtualTime, Sockets.Listener {
             threads.shutdown();
             if (thrown.isEmpty() && !turns.isEnding()) {
                 refuseRunningThreads();
+            } else {
+                SeedThread.awaitForeignThreads(turns);
             }
         } finally {
             failures.addAll(turns.end());
@@ -131,9 +135,21 @@ final class Application implements VirtualTime, Sockets.Listener {
         faults.end();
         test.trace().noteSql(report.record());
         sockets.closeAll();
+        turns.libraries().escaped().forEach(this::noteUncaught);
         // A misuse or a thread's exception is often why the test itself has failed.
         thrown.ifPresentOrElse(failures::add, () -> failures.addAll(turns.unretrieved()));
         return AlsoFailed.firstOf(failures);
+    }
+
+    private void noteUncaught(AssertionError escaped) {
+        // Without the thread's name, which may have a number that differs between runs.
+        String line = "uncaught on a library's thread: " + escaped.getCause()
+                + Stream.of(escaped.getStackTrace())
+                        .findFirst()
+                        .map(frame -> " at " + frame)
+                        .orElse("");
+        test.trace().remark(line);
+        test.claims().noteUncaught(test.run().scenario().seed(), line);
     }
 
     private static boolean isUnwinding(Throwable thrown) {

@@ -3,15 +3,26 @@ package io.biplane.junit.sim;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.seeds.SkippedVariant;
 
+import org.junit.jupiter.api.extension.ExtensionContext;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
 
 /** What a test says has to be true sometimes, over all its seeds. */
 public final class Claims {
     private static final String TIME_PASSED = "time passed in this @BiplaneTest, as all that it"
             + " awaits is there at once: await something else, or call run(\"10s\")";
+
+    /** Our choice. */
+    private static final int UNCAUGHT_SEEDS_MAX = 10;
+
+    /** By seed, the exceptions that escaped on threads of libraries. */
+    private final Map<Long, Set<String>> uncaught = new ConcurrentSkipListMap<>();
 
     /** Whether it was true once, by claim. */
     private final Map<String, Boolean> seen = new ConcurrentSkipListMap<>();
@@ -58,6 +69,26 @@ public final class Claims {
      */
     public void addAll(Claims ofRun, boolean counts) {
         ofRun.seen.forEach((claim, isTrue) -> add(claim, isTrue && counts));
+        ofRun.uncaught.forEach((seed, lines) -> lines.forEach(line -> noteUncaught(seed, line)));
+    }
+
+    void noteUncaught(long seed, String line) {
+        uncaught.computeIfAbsent(seed, _ -> new ConcurrentSkipListSet<>()).add(line);
+    }
+
+    /** Lists the exceptions that escaped on threads of libraries, in the result and in the log. */
+    public void publishUncaught(ExtensionContext context) {
+        if (uncaught.isEmpty()) {
+            return;
+        }
+        int more = uncaught.size() - UNCAUGHT_SEEDS_MAX;
+        String text = uncaught.entrySet().stream()
+                .limit(UNCAUGHT_SEEDS_MAX)
+                .map(seed -> "seed " + seed.getKey() + ": " + String.join("; ", seed.getValue()))
+                .collect(Collectors.joining(
+                        "\n", "", more > 0 ? "\nand in " + more + " more seeds" : ""));
+        context.publishReportEntry("biplane.uncaught", text);
+        System.getLogger(Claims.class.getName()).log(System.Logger.Level.WARNING, text);
     }
 
     /** Claims that were asked for and never true, in the order of their texts. */

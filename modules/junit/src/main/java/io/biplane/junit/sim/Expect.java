@@ -1,6 +1,8 @@
 package io.biplane.junit.sim;
 
+import io.biplane.jdbc.thread.Turns;
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.instance.TestMistake;
 
 /**
  * Assertions that are about all seeds of a {@link BiplaneTest} together. One that is broken fails
@@ -27,6 +29,21 @@ public final class Expect {
      */
     public static void sometimes(boolean condition, String claim) {
         Claims.sometimes(condition, claim);
+    }
+
+    /**
+     * Fails the seed if an exception escapes on a thread that a library has started, before or
+     * after this call. Otherwise it is only listed. For tests of an application's JDBC code.
+     */
+    public static void noUncaughtExceptions() {
+        Turns turns = Turns.current();
+        if (turns == null) {
+            throw RunningTest.mistake(
+                    new TestMistake(
+                            "Expect.noUncaughtExceptions() needs application"
+                                    + " threads: give the test a DataSource, Database or ExecutorService parameter"));
+        }
+        turns.libraries().failOnExceptions();
     }
 
     /**

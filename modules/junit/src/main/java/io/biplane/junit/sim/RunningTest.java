@@ -129,11 +129,11 @@ public final class RunningTest {
      * The same test with application threads and JDBC connections, for {@link #lead}. Random faults
      * end with the test method, since the code that cleans up after it makes no retries.
      */
-    public static Supplier<Optional<Throwable>> asApplication(TestBody body) {
+    public static Supplier<Optional<Throwable>> asApplication(Class<?> type, TestBody body) {
         return () -> {
             here().isApplication = true;
             return RunZone.during(() -> Application.run(
-                    here(),
+                    here(), type,
                     () -> body.run(() -> Optional.ofNullable(Application.current())
                             .ifPresent(application -> application.faults().stopRandom()))));
         };

@@ -32,6 +32,11 @@ public final class SeedThread {
     /** A run that has no other thread, and waits for one future so often, waits for ever. */
     private static final int JOIN_WAITS = 50;
 
+    /**
+     * Waits of a millisecond for foreign threads. Our choice: enough to load a driver's classes.
+     */
+    private static final int FOREIGN_WAITS = 2_000;
+
     private final Group group = new Group();
     private final Thread thread;
     /** What the first other thread that called was told. */
@@ -98,6 +103,25 @@ public final class SeedThread {
         } finally {
             own.watchdog = Optional.empty();
         }
+    }
+
+    /**
+     * Gives the busy foreign threads of this thread's run a moment of real time. Virtual time does
+     * not wait for them, so a test may fail before the thread that is the cause uses the database.
+     */
+    public static void awaitForeignThreads(Turns turns) {
+        SeedThread own = current().orElseThrow();
+        for (int waits = 0;
+                waits < FOREIGN_WAITS
+                        && own.members().stream()
+                                .anyMatch(one -> turns.find(one) == null && isBusy(one.getState()));
+                waits++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+    }
+
+    private static boolean isBusy(Thread.State state) {
+        return state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED;
     }
 
     private <T> T await(FutureTask<T> task, String what)
