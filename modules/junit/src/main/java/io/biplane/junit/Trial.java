@@ -418,7 +418,9 @@ final class Trial {
                                     run.clusters()::rangeCount, run.clusters()::virtualClustersOf)),
                     claims,
                     trace,
-                    plan.test().isApplication() ? RunningTest.asApplication(plan.test().type(), body) : body::run);
+                    plan.test().isApplication()
+                            ? RunningTest.asApplication(plan.test().type(), body)
+                            : body::run);
             boolean isCutShort = trace.isCutShort();
             if (isCutShort) {
                 // Also what the test has made of it: it may have caught it, or wrapped it.

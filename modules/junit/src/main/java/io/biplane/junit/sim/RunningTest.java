@@ -133,7 +133,8 @@ public final class RunningTest {
         return () -> {
             here().isApplication = true;
             return RunZone.during(() -> Application.run(
-                    here(), type,
+                    here(),
+                    type,
                     () -> body.run(() -> Optional.ofNullable(Application.current())
                             .ifPresent(application -> application.faults().stopRandom()))));
         };
