@@ -25,6 +25,11 @@ statement
     | createIndex
     | dropIndex
     | tableChange
+    | createExtension
+    | renameSchema
+    | renameDatabase
+    | showIndexes
+    | showCreateAll
     | showTables
     | databaseStatement
     | showRanges
@@ -44,11 +49,15 @@ statement
     | transaction
     | virtualCluster
     | clusterSetting
+    | roleSetting
     | userStatement
+    | roleGrants
     | systemGrant
     | objectGrant
     | defaultPrivileges
     | ownerChange
+    | setRole
+    | showStatus
     | sessionSetting
     | prepare
     | cursorStatement
@@ -59,13 +68,11 @@ statement
 // ---- queries ----
 
 /** ORDER BY and LIMIT belong to the whole query, not to a block of it. */
-select : withClause? unionArms ordering lockingClause* ;
+select : withClause? unionArms ordering (lockingClause+ limitPart*)? ;
 
 withClause : WITH RECURSIVE? commonTable (COMMA commonTable)* ;
 
-commonTable
-    : name aliasColumns? AS (NOT? MATERIALIZED)? LPAREN (select | insert | update | delete) RPAREN
-    ;
+commonTable : name aliasColumns? AS (NOT? MATERIALIZED)? LPAREN statement RPAREN ;
 
 withChange : withClause (insert | update | delete) ;
 
@@ -93,7 +100,7 @@ selectItem
 
 queryWord : CLOSE | CURSOR | DECLARE | EXCLUDE | FOLLOWING | MOVE | PRECEDING ;
 
-bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | alterWord | objectWord | queryWord | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
+bareAlias : IDENTIFIER | QUOTED_IDENTIFIER | plainWord | alterWord | objectWord | queryWord | functionWord | constraintWord | jobWord | statusWord | grantWord | replicationWord | OF | DATABASE | DATABASES | USE | BACKUP | BACKUPS | RESTORE ;
 
 tableRef : tablePrimary joinPart* ;
 
@@ -106,13 +113,15 @@ joinPart
 joinKind : INNER | LEFT OUTER? | RIGHT OUTER? | FULL OUTER? ;
 
 tablePrimary
-    : tableName tableAlias?
+    : tableName indexHint? tableAlias?
     | LATERAL? LPAREN select RPAREN tableAlias?
     | LATERAL? functionCall (WITH ORDINALITY)? tableAlias?
-    | LBRACKET (showFingerprints | showReplication | showUsers | virtualCluster) RBRACKET tableAlias?
+    | LBRACKET statement RBRACKET tableAlias?
     | LPAREN tableRef RPAREN
-    | LBRACKET (showJobs | showSessions | SHOW variable) RBRACKET tableAlias?
     ;
+
+indexHint : AT_SIGN (name | LBRACE hintOption (COMMA hintOption)* RBRACE) ;
+hintOption : option=name (EQ index=name)? | ASC | DESC ;
 
 tableAlias : (AS name | bareAlias) aliasColumns? ;
 aliasColumns : LPAREN name (COMMA name)* RPAREN ;
@@ -171,26 +180,32 @@ valueItem : DEFAULT | expr ;
 returning : RETURNING (NOTHING | selectItem (COMMA selectItem)*) ;
 
 update
-    : UPDATE tableName (AS name | bareAlias)? SET assignment (COMMA assignment)*
-      (FROM tableRef (COMMA tableRef)*)? where? returning?
+    : UPDATE tableName indexHint? (AS name | bareAlias)? SET assignment (COMMA assignment)*
+      (FROM tableRef (COMMA tableRef)*)? where? changeLimit? returning?
     ;
 
 assignment : name EQ valueItem | nameList EQ (LPAREN select RPAREN | ROW? valueRow) ;
 
-delete : DELETE FROM tableName (AS name | bareAlias)? (USING tableRef (COMMA tableRef)*)? where? returning? ;
+delete
+    : DELETE FROM tableName indexHint? (AS name | bareAlias)? (USING tableRef (COMMA tableRef)*)?
+      where? changeLimit? returning?
+    ;
+
+changeLimit : ORDER BY orderItem (COMMA orderItem)* limitPart? | limitPart ;
 
 // ---- schema ----
 
 createTable
     : CREATE TABLE (IF NOT EXISTS)? tableName
-      LPAREN (tableElement (COMMA tableElement)*)? RPAREN (WITH LPAREN storageParameter (COMMA storageParameter)* RPAREN)?
+      LPAREN (tableElement (COMMA tableElement)*)? RPAREN (WITH storageParameters)?
     ;
 
-storageParameter : name (EQ expr)? ;
+storageParameters : LPAREN storageParameter (COMMA storageParameter)* RPAREN ;
+storageParameter : name (EQ (ON | expr))? ;
 
 tableElement
     : tableConstraint                             # constraintElement
-    | UNIQUE? INDEX name? indexColumns storing? where? # indexElement
+    | (UNIQUE | inverted)? INDEX name? indexColumns indexOptions # indexElement
     | FAMILY name? nameList                       # familyElement
     | columnDefinition                            # columnElement
     ;
@@ -198,18 +213,31 @@ tableElement
 columnDefinition : name typeName columnConstraint* ;
 
 columnConstraint
-    : (CONSTRAINT name)? (NOT NULL | NULL | DEFAULT expr | identity)
-    | (CONSTRAINT name)? (PRIMARY KEY | UNIQUE | CHECK LPAREN expr RPAREN | references) constraintTiming*
+    : (CONSTRAINT name)? (NOT NULL | NULL | DEFAULT expr | identity | computed | onUpdate | notVisible)
+    | (CONSTRAINT name)? (PRIMARY KEY hashSharding? indexParameters? | UNIQUE | CHECK LPAREN expr RPAREN | references)
+      constraintTiming*
+    | columnFamily
+    | columnCollation
     ;
 
-/** ALWAYS and STORED are matched as names. */
-identity : GENERATED (BY DEFAULT | always=name) AS (IDENTITY (LPAREN sequenceOption+ RPAREN)? | LPAREN expr RPAREN stored=name) ;
+/** ALWAYS is matched as a name. */
+identity : GENERATED (BY DEFAULT | always=name) AS IDENTITY (LPAREN sequenceOption+ RPAREN)? ;
+computed : (GENERATED always=name)? AS LPAREN expr RPAREN (STORED | VIRTUAL) ;
+onUpdate : ON UPDATE expr ;
+notVisible : NOT VISIBLE ;
+columnFamily : FAMILY name | CREATE (IF NOT EXISTS)? FAMILY name? ;
+columnCollation : COLLATE collation ;
 
 tableConstraint
-    : (CONSTRAINT name)?
-      (PRIMARY KEY nameList | UNIQUE indexColumns | CHECK LPAREN expr RPAREN | FOREIGN KEY nameList references)
-      constraintTiming*
+    : (CONSTRAINT constraintIfNotExists? name)?
+      ( PRIMARY KEY nameList hashSharding? indexParameters?
+      | UNIQUE indexColumns indexOptions
+      | CHECK LPAREN expr RPAREN
+      | FOREIGN KEY nameList references
+      ) constraintTiming*
     ;
+
+constraintIfNotExists : IF NOT EXISTS ;
 
 /** SIMPLE, ACTION and DEFERRED are matched as names. */
 references : REFERENCES tableName nameList? (MATCH_WORD (FULL | kind=name))? referentialAction* ;
@@ -218,12 +246,21 @@ constraintTiming : NOT? DEFERRABLE | INITIALLY (IMMEDIATE | IDENTIFIER) ;
 constraintWord : CONSTRAINTS | GENERATED | IDENTITY | MATCH_WORD | NO | OVERRIDING ;
 
 createIndex
-    : CREATE UNIQUE? INDEX CONCURRENTLY? (IF NOT EXISTS)? index=name? ON ONLY? tableName (USING method=name)?
-      indexColumns storing? where?
+    : CREATE (UNIQUE | inverted)? INDEX CONCURRENTLY? (IF NOT EXISTS)? index=name? ON ONLY? tableName (USING method=name)?
+      indexColumns indexOptions
     ;
 
 indexColumns : LPAREN indexColumn (COMMA indexColumn)* RPAREN ;
-indexColumn : name (ASC | DESC)? ;
+indexColumn : (name | indexExpression) operatorClass? (ASC | DESC)? indexNulls? ;
+indexExpression : LPAREN expr RPAREN | functionCall ;
+operatorClass : IDENTIFIER ;
+indexNulls : NULLS (FIRST | LAST) ;
+inverted : INVERTED ;
+
+indexOptions : hashSharding? storing? indexParameters? where? indexVisibility? ;
+hashSharding : USING HASH (WITH bucketCount=name EQ INTEGER)? ;
+indexParameters : WITH storageParameters ;
+indexVisibility : NOT? VISIBLE | INVISIBLE | VISIBILITY number ;
 storing : (STORING | INCLUDE) nameList ;
 
 dropIndex : DROP INDEX CONCURRENTLY? (IF EXISTS)? indexName (COMMA indexName)* (CASCADE | RESTRICT)? ;
@@ -233,7 +270,7 @@ indexName : (table=tableName AT_SIGN)? index=tableName ;
 /** RESTART, CONTINUE, VALID and DATA are matched as names. */
 tableChange
     : ALTER TABLE (IF EXISTS)? ONLY? tableName (RENAME TO newName=name | alterAction (COMMA alterAction)*)
-    | ALTER INDEX (IF EXISTS)? indexName (RENAME TO newName=name | otherAction)
+    | ALTER INDEX (IF EXISTS)? indexName (RENAME TO newName=name | indexVisibility | otherAction)
     | TRUNCATE TABLE? ONLY? tableName (COMMA ONLY? tableName)* (counters=name IDENTITY)? (CASCADE | RESTRICT)?
     ;
 
@@ -244,6 +281,8 @@ alterAction
     | RENAME (CONSTRAINT | COLUMN)? subject=name TO newName=name
     | VALIDATE CONSTRAINT subject=name
     | ALTER COLUMN? subject=name columnAction
+    | alterPrimaryKey
+    | parameterChange
     | otherAction
     ;
 
@@ -252,8 +291,26 @@ columnAction
     | DROP DEFAULT
     | (SET | DROP) NOT NULL
     | (SET data=name)? TYPE typeName (USING expr)?
+    | onUpdateChange
+    | visibilityChange
+    | dropStored
     | (ADD | DROP)? otherAction
     ;
+
+alterPrimaryKey : ALTER PRIMARY KEY USING COLUMNS nameList hashSharding? indexParameters? ;
+parameterChange : SET storageParameters | RESET nameList ;
+onUpdateChange : SET onUpdate | DROP ON UPDATE ;
+visibilityChange : SET NOT? VISIBLE ;
+dropStored : DROP STORED ;
+
+createExtension : CREATE EXTENSION (IF NOT EXISTS)? extension=name (WITH? SCHEMA schema=name)? ;
+renameSchema : ALTER SCHEMA tableName RENAME TO newName=name ;
+renameDatabase : ALTER DATABASE database=name RENAME TO newName=name ;
+
+showIndexes : SHOW (INDEX | INDEXES | KEYS) FROM (DATABASE database=name | tableName) (WITH COMMENT)? ;
+
+/** TYPES is matched as a name. */
+showCreateAll : SHOW CREATE ALL (TABLES | SCHEMAS | kind=IDENTIFIER) ;
 
 /** An action of PostgreSQL that is answered with 0A000. */
 otherAction : (IDENTIFIER | SET | RESET | CLUSTER | GENERATED | IDENTITY | NO | OF | PARTITION) (~(SEMICOLON | COMMA | LPAREN | RPAREN) | parenthesized)* ;
@@ -280,7 +337,7 @@ objectStatement
     | CREATE TYPE (IF NOT EXISTS)? tableName AS
       (ENUM LPAREN (string (COMMA string)*)? RPAREN | name? LPAREN ~SEMICOLON*)                    # createType
     | ALTER TYPE tableName
-      (ADD word=name (IF NOT EXISTS)? label=string (side=name neighbor=string)? | RENAME ~SEMICOLON*) # alterType
+      (ADD word=name (IF NOT EXISTS)? label=string (side=name neighbor=string)? | renameInType) # alterType
     | CREATE SCHEMA (IF NOT EXISTS)? (tableName | tableName? word=name owner=name)                 # createSchema
     | DROP kind=(SEQUENCE | VIEW | TYPE | SCHEMA) (IF EXISTS)? tableName (COMMA tableName)*
       (CASCADE | RESTRICT)?                                                                        # dropObjects
@@ -289,6 +346,8 @@ objectStatement
       IS (string | NULL)                                                                           # commentOn
     | SHOW kind=(ENUMS | SCHEMAS | SEQUENCES) (FROM name)?                                         # showObjects
     ;
+
+renameInType : RENAME (TO newName=name | word=name label=string TO newLabel=string) ;
 
 sequenceOption
     : AS typeName
@@ -312,7 +371,7 @@ databaseOption : name LIMIT? EQ? settingValue ;
 
 /** AT, DETAILS and EXPIRATION are matched as names, so that they stay usable as bare aliases. */
 showRanges
-    : SHOW RANGES (FROM (relation | CURRENT_CATALOG | DATABASE database=name))? (WITH option=name)?
+    : SHOW RANGES (FROM (relation | CURRENT_CATALOG | DATABASE database=name))? (WITH words+=name (COMMA words+=name)*)?
     ;
 
 showFingerprints
@@ -344,12 +403,13 @@ backup : BACKUP backupTargets? INTO (subdirectory IN)? string asOfClause? backup
 
 restore : RESTORE backupTargets? FROM subdirectory IN string asOfClause? backupOptions? ;
 
-showBackups : SHOW BACKUPS IN string | SHOW BACKUP FROM? subdirectory IN string backupOptions? ;
+showBackups : SHOW BACKUPS IN string | SHOW BACKUP (backupDetail? FROM)? subdirectory IN string backupOptions? ;
+backupDetail : name ;
 
 backupTargets
     : DATABASE name (COMMA name)*
-    | TABLE tablePattern (COMMA tablePattern)*
     | virtualClusterWord (INTEGER | clusterSpec)
+    | TABLE? tablePattern (COMMA tablePattern)*
     ;
 
 tablePattern : tableName (DOT STAR)? ;
@@ -472,6 +532,16 @@ sessionSetting
     | SHOW ALL
     ;
 
+setRole : SET (SESSION | LOCAL)? ROLE settingValue ;
+
+/** STATUS is matched as a name. */
+showStatus : SHOW (TRANSACTION | SAVEPOINT) status=IDENTIFIER ;
+
+roleSetting
+    : ALTER (USER | ROLE) (IF EXISTS)? (ALL | CURRENT_USER | SESSION_USER | role=name) (IN DATABASE database=name)? sessionSetting
+    | ALTER DATABASE database=name sessionSetting
+    ;
+
 variable : name (DOT name)* | SESSION_USER ;
 
 settingValue
@@ -538,9 +608,14 @@ userStatement
     | CREATE (USER | ROLE) (IF NOT EXISTS)? name WITH? userOption*
     | ALTER (USER | ROLE) (IF EXISTS)? name WITH? userOption+
     | DROP (USER | ROLE) (IF EXISTS)? name (COMMA name)*
-    | GRANT roles TO members
-    | REVOKE roles FROM members
+    | GRANT roles TO members adminOption?
+    | REVOKE adminOptionFor? roles FROM members
     ;
+
+/** ADMIN and OPTION are matched as names. */
+adminOption : WITH admin=IDENTIFIER option=name ;
+adminOptionFor : admin=IDENTIFIER option=name FOR ;
+roleGrants : SHOW GRANTS ON ROLE roles? (FOR members)? ;
 
 /** SYSTEM, OPTION and the privileges that are no keywords are matched as names. */
 systemGrant
@@ -558,8 +633,13 @@ objectGrant
 grantTarget
     : DATABASE name (COMMA name)*
     | ((ALL (TABLES | SEQUENCES) IN)? SCHEMA | SEQUENCE) tableName (COMMA tableName)*
+    | typeTarget
+    | connectionTarget
     | TABLE? tablePattern (COMMA tablePattern)*
     ;
+
+typeTarget : TYPE tableName (COMMA tableName)* ;
+connectionTarget : EXTERNAL word=name clusterName (COMMA clusterName)* ;
 
 defaultPrivileges
     : ALTER DEFAULT PRIVILEGES defaultScope
@@ -580,7 +660,8 @@ grantOption : WITH GRANT name ;
 optionFor : GRANT name FOR ;
 grantWord : CAPABILITIES | CAPABILITY | GRANTS | PRIVILEGES | OWNED | OWNER | REASSIGN | SCHEMA ;
 
-userOption : PASSWORD (string | NULL) | LOGIN | NOLOGIN ;
+userOption : PASSWORD (string | NULL) | LOGIN | NOLOGIN | roleOption ;
+roleOption : word=(IDENTIFIER | REPLICATION) (UNTIL? (string | NULL) | LIMIT MINUS? INTEGER)? ;
 roles : name (COMMA name)* ;
 members : name (COMMA name)* ;
 
@@ -608,8 +689,10 @@ rangeExpr : concat rangeSuffix? ;
 rangeSuffix
     : NOT? BETWEEN SYMMETRIC? concat AND concat
     | NOT? IN LPAREN (select | expr (COMMA expr)*) RPAREN
-    | NOT? (LIKE | ILIKE) concat
+    | NOT? (LIKE | ILIKE) (likeAny | concat)
     ;
+
+likeAny : quantified ;
 
 /** Operators without a precedence of their own share one. */
 concat : sum (otherOperator (quantified | sum))* ;
@@ -624,8 +707,11 @@ otherOperator
     | PIPE
     | JSON_OPERATOR
     | LIKE_OPERATOR
+    | bitOperator
     | OPERATOR LPAREN (name DOT)* operatorSymbol RPAREN
     ;
+
+bitOperator : SHIFT_LEFT | SHIFT_RIGHT | HASH_SIGN | OVERLAP | CONTAINED_OR_EQUAL | CONTAINS_OR_EQUAL ;
 
 operatorSymbol
     : CONCAT | MATCH | NOT_MATCH | MATCH_ANY_CASE | NOT_MATCH_ANY_CASE | EQ | NE | LT | LE | GT | GE
@@ -639,9 +725,11 @@ sum : product ((PLUS | MINUS) product)* ;
 product : sign ((STAR | SLASH | DOUBLE_SLASH | PERCENT | CARET | atTimeZone) sign)* ;
 atTimeZone : at=IDENTIFIER TIME ZONE ;
 
-sign : (PLUS | MINUS) sign | castExpr (COLLATE collation)* ;
+sign : (PLUS | MINUS | complement) sign | castExpr (COLLATE collation)* ;
+complement : MATCH ;
 collation : (name DOT)* anyName ;
-castExpr : subscripted (DOUBLE_COLON typeName)* ;
+castExpr : subscripted (DOUBLE_COLON typeName | annotation)* ;
+annotation : TRIPLE_COLON typeName ;
 subscripted : primary (subscript | field)* ;
 subscript : LBRACKET expr RBRACKET ;
 field : DOT anyName ;
@@ -664,8 +752,10 @@ primary
     | EXTRACT LPAREN (name | string) FROM expr RPAREN
     | POSITION LPAREN concat IN concat RPAREN
     | CURRENT_TIMESTAMP LPAREN precision=INTEGER RPAREN
+    | clockFunction
+    | intervalLiteral
     | functionCall (FILTER LPAREN where RPAREN)? (OVER (windowName=name | LPAREN window RPAREN))?
-    | bareFunction
+    | bareFunction (LPAREN RPAREN)?
     | SUBSTRING LPAREN expr (FROM expr)? (FOR expr)? (COMMA expr)* RPAREN
     | TRIM LPAREN (BOTH | LEADING | TRAILING)? (FROM expr | expr (FROM expr | COMMA expr)?) RPAREN
     | scalarType string
@@ -690,26 +780,31 @@ frame
 
 frameBound : expr (PRECEDING | FOLLOWING) | current=name ROW ;
 
-functionWord : EXTRACT | POSITION | VACUUM ;
+functionWord : CURRENT_TIME | EXTRACT | LOCALTIME | LOCALTIMESTAMP | POSITION | VACUUM ;
+
+clockFunction : (CURRENT_TIME | LOCALTIME | LOCALTIMESTAMP) (LPAREN precision=INTEGER? RPAREN)? ;
+intervalLiteral : INTERVAL string intervalFields ;
+intervalFields : intervalUnit (TO intervalUnit)? ;
+intervalUnit : YEAR | MONTH | DAY | HOUR | MINUTE | SECOND (LPAREN precision=INTEGER RPAREN)? ;
 
 caseExpr : CASE expr? (WHEN expr THEN expr)+ (ELSE expr)? END ;
 bareFunction
     : CURRENT_CATALOG | CURRENT_DATE | CURRENT_ROLE | CURRENT_SCHEMA | CURRENT_TIMESTAMP | CURRENT_USER
     | SESSION_USER
     ;
-functionName : (name DOT)* (name | CURRENT_SCHEMA) | LEFT | RIGHT ;
-/** TIMESTAMP is a column of system.eventlog. */
-columnName : name (DOT name)* | TIMESTAMP ;
+functionName : (name DOT)+ (name | CURRENT_SCHEMA) | IDENTIFIER | QUOTED_IDENTIFIER | nonReserved | CURRENT_SCHEMA | LEFT | RIGHT ;
+columnName : name (DOT name)* ;
 number : INTEGER | DECIMAL_NUMBER ;
 string : STRING_LITERAL | ESCAPE_STRING ;
 
 typeName : scalarType (LBRACKET INTEGER? RBRACKET | ARRAY)? ;
 
 scalarType
-    : (name DOT)? name (LPAREN INTEGER (COMMA INTEGER)? RPAREN)?
+    : INTERVAL intervalFields
     | DOUBLE PRECISION
     | CHARACTER VARYING (LPAREN INTEGER RPAREN)?
     | (TIMESTAMP | TIMESTAMPTZ | TIME) (LPAREN INTEGER RPAREN)? ((WITH | WITHOUT) TIME ZONE)?
+    | (name DOT)? name (LPAREN INTEGER (COMMA INTEGER)? RPAREN)?
     ;
 
 nameList : LPAREN name (ASC | DESC)? (COMMA name (ASC | DESC)?)* RPAREN ;
@@ -719,11 +814,20 @@ anyName : name | ALL | AND | ANY | ARRAY | AS | ASC | BOTH | CASE | CAST | COLLA
     | CURRENT_DATE | CURRENT_ROLE | CURRENT_SCHEMA | CURRENT_TIMESTAMP | CURRENT_USER | DEFAULT | DESC
     | DISTINCT | ELSE | END | EXCEPT | FALSE | FOR | FROM | GROUP | HAVING | IN | INTERSECT | INTO
     | IS | JOIN | LATERAL | LEADING | LIKE | LIMIT | NOT | NULL | OFFSET | ON | OR | ORDER | PRIMARY
-    | RETURNING | SELECT | SESSION_USER | SOME | SUBSTRING | TABLE | THEN | TO | TRAILING | TRIM | TRUE
+    | RETURNING | SELECT | SESSION_USER | SOME | TABLE | THEN | TO | TRAILING | TRUE
     | DEFERRABLE | FOREIGN | INITIALLY
     | UNION | UNIQUE | USING | WHEN | WHERE | WITH ;
 
-name : IDENTIFIER | QUOTED_IDENTIFIER | nonReserved ;
+name : IDENTIFIER | QUOTED_IDENTIFIER | nonReserved | columnWord ;
+
+/** Names of anything but a function. */
+columnWord : EXISTS | SUBSTRING | TIMESTAMP | TIMESTAMPTZ | TRIM ;
+
+/** Keywords that are printed as names without quotes. */
+plainWord
+    : DAY | EXTENSION | HASH | HOUR | INDEXES | INTERVAL | INVERTED | INVISIBLE | KEYS | MINUTE | MONTH | SECOND
+    | STORED | UNTIL | VISIBILITY | VISIBLE | YEAR
+    ;
 
 nonReserved
     : ABORT | ALTER | ANALYZE | BEGIN | BETWEEN | BY | CASCADE | CHARACTER | CHARACTERISTICS | CLUSTER | CLUSTERS | COLUMNS
@@ -743,11 +847,17 @@ nonReserved
     | jobWord | statusWord | replicationWord | objectWord
     | VARYING | VIRTUAL | WITHOUT | WORK | WRITE | ZONE
     | functionWord
+    | plainWord
     | grantWord
     | RANGES | SPLIT | UNSPLIT | CONFIGURE | RELOCATE | SCATTER
     ;
 
 // ---- tokens ----
+
+DAY : 'day' ; HOUR : 'hour' ; INTERVAL : 'interval' ; MINUTE : 'minute' ; MONTH : 'month' ; SECOND : 'second' ; YEAR : 'year' ;
+EXTENSION : 'extension' ; HASH : 'hash' ; INDEXES : 'indexes' ; INVERTED : 'inverted' ; INVISIBLE : 'invisible' ; KEYS : 'keys' ;
+STORED : 'stored' ; UNTIL : 'until' ; VISIBILITY : 'visibility' ; VISIBLE : 'visible' ;
+CURRENT_TIME : 'current_time' ; LOCALTIME : 'localtime' ; LOCALTIMESTAMP : 'localtimestamp' ;
 
 RELEASE : 'release' ; SAVEPOINT : 'savepoint' ;
 CLOSE : 'close' ; CURSOR : 'cursor' ; DECLARE : 'declare' ; FETCH : 'fetch' ; MOVE : 'move' ;
@@ -811,6 +921,8 @@ PERCENT : '%' ; CONCAT : '||' ; AMPERSAND : '&' ; PIPE : '|' ;
 CARET : '^' ; JSON_OPERATOR : '->' | '->>' | '#>' | '#>>' | '@>' | '<@' | '?' | '?|' | '?&' ;
 MATCH : '~' ; NOT_MATCH : '!~' ; MATCH_ANY_CASE : '~*' ; NOT_MATCH_ANY_CASE : '!~*' ;
 LIKE_OPERATOR : '~~' | '~~*' | '!~~' | '!~~*' ;
+SHIFT_LEFT : '<<' ; SHIFT_RIGHT : '>>' ; HASH_SIGN : '#' ; OVERLAP : '&&' ; CONTAINED_OR_EQUAL : '<<=' ; CONTAINS_OR_EQUAL : '>>=' ;
+TRIPLE_COLON : ':::' ; LBRACE : '{' ; RBRACE : '}' ;
 
 PLACEHOLDER : '$' [0-9]+ ;
 INTEGER : [0-9]+ ;
@@ -822,6 +934,10 @@ HEX_LITERAL : 'x\'' ~'\''* '\'' ;
 BYTES_LITERAL : 'b\'' (~['\\] | '\\' . | '\'\'')* '\'' ;
 ESCAPE_STRING : 'e\'' (~['\\] | '\\' . | '\'\'')* '\'' ;
 STRING_LITERAL : '\'' (~'\'' | '\'\'')* '\'' ;
+DOLLAR_QUOTE
+    : '$' ([a-z_\u0080-\uFFFF] [a-z_0-9\u0080-\uFFFF]*)? '$'
+      { setType(DollarQuotes.readToClose(this) ? STRING_LITERAL : UNTERMINATED_STRING); }
+    ;
 UNTERMINATED_STRING : [ebx]? '\'' (~'\'' | '\'\'')* ;
 IDENTIFIER : [a-z_\u0080-\uFFFF] [a-z_0-9$\u0080-\uFFFF]* ;
 QUOTED_IDENTIFIER : '"' (~'"' | '""')+ '"' ;

@@ -39,7 +39,9 @@ final class AsOfClauses {
         }
         Expr time = time(clause, exprs);
         ParserRuleContext statement = block;
-        while (!(statement instanceof BiplaneSqlParser.StatementContext)) {
+        while (!(statement instanceof BiplaneSqlParser.StatementContext)
+                || statement.getParent() instanceof BiplaneSqlParser.CommonTableContext
+                || statement.getParent() instanceof BiplaneSqlParser.TablePrimaryContext) {
             statement = statement.getParent();
         }
         BiplaneSqlParser.AsOfClauseContext outermost = outermost(

@@ -20,8 +20,13 @@ import java.util.Optional;
 
 /** Parse trees of whole statements to {@link Statement}. One builder per text. */
 final class AstBuilder {
-    private final ExprBuilder exprs = new ExprBuilder();
-    private final ChangeBuilder changes = new ChangeBuilder(exprs.queries());
+    private final ExprBuilder exprs;
+    private final ChangeBuilder changes;
+
+    AstBuilder(ExprBuilder exprs) {
+        this.exprs = exprs;
+        this.changes = new ChangeBuilder(exprs.queries());
+    }
 
     int placeholderCount() {
         return exprs.placeholderCount();
@@ -55,7 +60,7 @@ final class AstBuilder {
             return new TableBuilder(exprs).create(create);
         }
         if (kind instanceof BiplaneSqlParser.CreateIndexContext create) {
-            return IndexBuilder.create(create, exprs.queries().where(create.where()));
+            return new IndexBuilder(exprs).create(create);
         }
         if (kind instanceof BiplaneSqlParser.TableChangeContext change) {
             return new AlterSyntax(exprs).build(change);

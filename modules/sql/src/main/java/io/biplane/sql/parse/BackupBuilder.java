@@ -111,7 +111,7 @@ final class BackupBuilder {
         if (context.DATABASE() != null) {
             return new BackupStatement.Databases(Names.names(context.name()));
         }
-        if (context.TABLE() != null) {
+        if (!context.tablePattern().isEmpty()) {
             return new BackupStatement.Tables(context.tablePattern().stream()
                     .map(pattern -> new BackupStatement.TablePattern(
                             Names.table(pattern.tableName()), pattern.STAR() != null))

@@ -26,7 +26,9 @@ final class ChangeBuilder {
     /** A query at the top level of a statement, where its WITH may contain changes. */
     Statement select(BiplaneSqlParser.SelectContext context) {
         BiplaneSqlParser.WithClauseContext with = context.withClause();
-        return with == null || with.commonTable().stream().allMatch(part -> part.select() != null)
+        return with == null
+                        || with.commonTable().stream()
+                                .noneMatch(part -> QueryBuilder.isChange(part.statement()))
                 ? queries.select(context)
                 : new Statement.WithChanges(
                         with.RECURSIVE() != null, parts(with), queries.select(context, List.of()));
@@ -46,7 +48,10 @@ final class ChangeBuilder {
                         part.aliasColumns() == null
                                 ? List.of()
                                 : Names.names(part.aliasColumns().name()),
-                        part.select() == null ? change(part) : queries.select(part.select())))
+                        part.statement().withChange() == null
+                                        && QueryBuilder.isChange(part.statement())
+                                ? change(part.statement())
+                                : queries.query(part.statement())))
                 .toList();
     }
 

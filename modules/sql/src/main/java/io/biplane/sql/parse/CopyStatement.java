@@ -202,14 +202,11 @@ public record CopyStatement(
                 throw wrong();
             }
             Token token = tokens.get(next);
-            String written = token.getText();
-            boolean isEscape = token.getType() == BiplaneSqlLexer.ESCAPE_STRING;
-            if (!isEscape && token.getType() != BiplaneSqlLexer.STRING_LITERAL) {
+            if (!PasswordLiterals.isString(token.getType())) {
                 throw wrong();
             }
             next++;
-            String inner = written.substring(isEscape ? 2 : 1, written.length() - 1);
-            return inner.replace("''", "'").replace("\\t", isEscape ? "\t" : "\\t");
+            return Names.string(token);
         }
     }
 }

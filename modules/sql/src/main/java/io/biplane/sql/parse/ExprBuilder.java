@@ -9,6 +9,7 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
@@ -256,6 +257,11 @@ final class ExprBuilder {
         if (context.functionCall() != null) {
             return functionCall(context);
         }
+        if (context.intervalLiteral() != null) {
+            throw Unsupported.INTERVAL_FIELD
+                    .at(Names.position(context.intervalLiteral().intervalFields()))
+                    .toException();
+        }
         if (context.caseExpr() != null) {
             return caseExpr(context.caseExpr(), position);
         }
@@ -383,9 +389,7 @@ final class ExprBuilder {
     }
 
     private Expr columnName(BiplaneSqlParser.ColumnNameContext context) {
-        List<String> parts = context.TIMESTAMP() != null
-                ? List.of("timestamp")
-                : context.name().stream().map(Names::text).toList();
+        List<String> parts = context.name().stream().map(Names::text).toList();
         int last = parts.size() - 1;
         return new Expr.ColumnName(
                 parts.subList(0, last), parts.get(last), Names.position(context));

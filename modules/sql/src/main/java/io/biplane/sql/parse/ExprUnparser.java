@@ -26,6 +26,12 @@ final class ExprUnparser {
             "current_user",
             "session_user");
 
+    /** The rule {@code plainWord}, and {@code constraints}, which is a field of zones. */
+    private static final List<String> UNQUOTED = List.of(
+            ("constraints day extension hash hour indexes interval inverted invisible keys minute month"
+                            + " second stored until visibility visible year")
+                    .split(" "));
+
     private ExprUnparser() {}
 
     private static SortedSet<String> keywords() {
@@ -40,10 +46,9 @@ final class ExprUnparser {
         return Collections.unmodifiableSortedSet(words);
     }
 
-    /** {@code constraints} is a field of zones, which users know without quotes. */
     static boolean isPlainName(String name) {
         return name.matches("[a-z_][a-z_0-9$]*")
-                && (!KEYWORDS.contains(name) || name.equals("constraints"));
+                && (!KEYWORDS.contains(name) || UNQUOTED.contains(name));
     }
 
     static String quoted(String value) {

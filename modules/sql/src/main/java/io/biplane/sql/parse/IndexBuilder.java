@@ -1,6 +1,5 @@
 package io.biplane.sql.parse;
 
-import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.IndexColumn;
@@ -12,9 +11,13 @@ import java.util.Optional;
 
 /** Indexes from their parse trees. */
 final class IndexBuilder {
-    private IndexBuilder() {}
+    private final ExprBuilder exprs;
 
-    static Statement create(BiplaneSqlParser.CreateIndexContext context, Optional<Expr> where) {
+    IndexBuilder(ExprBuilder exprs) {
+        this.exprs = exprs;
+    }
+
+    Statement create(BiplaneSqlParser.CreateIndexContext context) {
         if (context.method != null && !Names.text(context.method).equals("btree")) {
             throw SqlError.unsupported(
                             "an index USING " + Names.text(context.method),
@@ -22,12 +25,11 @@ final class IndexBuilder {
                             Names.position(context.method))
                     .toException();
         }
-        IndexDefinition index = new IndexDefinition(
+        IndexDefinition index = definition(
                 Optional.ofNullable(context.index).map(Names::name),
                 context.UNIQUE() != null,
-                columns(context.indexColumns()),
-                storing(context.storing()),
-                where,
+                context.indexColumns(),
+                context.indexOptions(),
                 Names.position(context.indexColumns()));
         return new Statement.CreateIndex(
                 context.IF() != null, Names.table(context.tableName()), index);
@@ -47,18 +49,31 @@ final class IndexBuilder {
                 context.CASCADE() != null);
     }
 
-    static IndexDefinition index(
-            BiplaneSqlParser.IndexElementContext element, Optional<Expr> where) {
-        return new IndexDefinition(
+    IndexDefinition index(BiplaneSqlParser.IndexElementContext element) {
+        return definition(
                 Optional.ofNullable(element.name()).map(Names::name),
                 element.UNIQUE() != null,
-                columns(element.indexColumns()),
-                storing(element.storing()),
-                where,
+                element.indexColumns(),
+                element.indexOptions(),
                 Names.position(element));
     }
 
-    static List<IndexColumn> columns(BiplaneSqlParser.IndexColumnsContext context) {
+    IndexDefinition definition(
+            Optional<Name> name,
+            boolean isUnique,
+            BiplaneSqlParser.IndexColumnsContext columns,
+            BiplaneSqlParser.IndexOptionsContext options,
+            int position) {
+        return new IndexDefinition(
+                name,
+                isUnique,
+                columns(columns),
+                storing(options.storing()),
+                exprs.queries().where(options.where()),
+                position);
+    }
+
+    private static List<IndexColumn> columns(BiplaneSqlParser.IndexColumnsContext context) {
         return context.indexColumn().stream()
                 .map(column -> new IndexColumn(Names.name(column.name()), column.DESC() != null))
                 .toList();

@@ -84,7 +84,9 @@ final class Names {
             int position = literal.getStartIndex() + 1;
             return Utf8.decode(unescape(raw.substring(2, raw.length() - 1), position));
         }
-        return raw.substring(1, raw.length() - 1).replace("''", "'");
+        int quote = DollarQuotes.quoteLength(raw);
+        String body = raw.substring(quote, raw.length() - quote);
+        return quote > 1 ? body : body.replace("''", "'");
     }
 
     /**

@@ -49,6 +49,7 @@ final class NestingLimit {
 
     private static boolean isPrefix(int type) {
         return type == BiplaneSqlLexer.NOT
+                || type == BiplaneSqlLexer.MATCH
                 || type == BiplaneSqlLexer.PLUS
                 || type == BiplaneSqlLexer.MINUS;
     }

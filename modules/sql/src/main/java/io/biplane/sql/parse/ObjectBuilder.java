@@ -150,7 +150,7 @@ final class ObjectBuilder {
     }
 
     private static ObjectStatement alterType(BiplaneSqlParser.AlterTypeContext context) {
-        if (context.RENAME() != null) {
+        if (context.renameInType() != null) {
             throw Unsupported.RENAME_OF
                     .at(Names.position(context), "a type or an enum value")
                     .toException();

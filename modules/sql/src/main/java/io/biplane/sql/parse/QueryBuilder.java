@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Parse trees of queries to {@link Statement.Select}. */
 final class QueryBuilder {
@@ -44,7 +45,10 @@ final class QueryBuilder {
 
     /** The same with these in place of its WITH. */
     Statement.Select select(BiplaneSqlParser.SelectContext context, List<Query.CommonTable> with) {
-        Ordering ordering = ordering(context.ordering());
+        Ordering ordering = ordering(
+                context.ordering().orderItem(),
+                Stream.concat(context.ordering().limitPart().stream(), context.limitPart().stream())
+                        .toList());
         Statement.Select inner = unionArms(context.unionArms());
         if (!with.isEmpty() && !inner.with().isEmpty()) {
             throw twice("WITH", context.withClause());
@@ -90,14 +94,45 @@ final class QueryBuilder {
 
     private Query.CommonTable commonTable(
             BiplaneSqlParser.CommonTableContext table, boolean isRecursive) {
-        if (table.select() == null) {
+        if (isChange(table.statement())) {
             throw Unsupported.CHANGE_IN_WITH.at(Names.position(table)).toException();
         }
         return new Query.CommonTable(
                 Names.name(table.name()),
                 columns(table.aliasColumns()),
-                select(table.select()),
+                query(table.statement()),
                 isRecursive);
+    }
+
+    static boolean isChange(BiplaneSqlParser.StatementContext context) {
+        return context.insert() != null
+                || context.update() != null
+                || context.delete() != null
+                || context.withChange() != null;
+    }
+
+    /** A query, SHOW or EXPLAIN in WITH. */
+    Statement.Select query(BiplaneSqlParser.StatementContext context) {
+        return context.select() != null
+                ? select(context.select())
+                : plain(everything(source(context, Optional.empty()), Names.position(context)));
+    }
+
+    /** A query, SHOW or EXPLAIN as a table. */
+    private Source source(BiplaneSqlParser.StatementContext context, Optional<Query.Alias> alias) {
+        int position = Names.position(context);
+        Statement statement = ShownBuilder.statement(context, exprs);
+        if (statement instanceof Statement.Select query) {
+            return new Query.Derived(query, false, alias, position);
+        }
+        if (statement instanceof Statement.ShowVariable(Optional<Query.Name> name)
+                && name.isPresent()) {
+            return ShownBuilder.variable(name.get(), alias);
+        }
+        Query.Shown source = new Query.Shown(
+                statement, "[" + Unparser.unparse(statement) + "]", alias, position);
+        shown.add(source);
+        return source;
     }
 
     private static List<Query.Name> columns(BiplaneSqlParser.AliasColumnsContext context) {
@@ -169,8 +204,12 @@ final class QueryBuilder {
 
     /** {@code TABLE t} is {@code SELECT * FROM t}. */
     private static Body wholeTable(BiplaneSqlParser.QueryPrimaryContext context) {
-        int position = Names.position(context);
-        Source table = new Query.Table(Names.table(context.tableName()), Optional.empty());
+        return everything(
+                new Query.Table(Names.table(context.tableName()), Optional.empty()),
+                Names.position(context));
+    }
+
+    private static Body everything(Source table, int position) {
         return new Query.Block(
                 new Query.Projection(false, List.of(new Query.Star(Optional.empty(), position))),
                 Optional.of(table),
@@ -234,20 +273,10 @@ final class QueryBuilder {
         if (value.anyName() != null) {
             alias = Optional.of(Names.text(value.anyName()));
         } else if (value.bareAlias() != null) {
-            refuseIntervalField(value);
+
             alias = Optional.of(Names.text(value.bareAlias()));
         }
         return new Query.Value(exprs.expr(value.expr()), alias);
-    }
-
-    /** Taken for an alias, the DAY of {@code INTERVAL '1' DAY} would leave a second. */
-    private static void refuseIntervalField(BiplaneSqlParser.ExprItemContext item) {
-        if (item.bareAlias().getText().matches("(?i)year|month|day|hour|minute|second")
-                && item.expr().getText().matches("(?is).*(::interval|intervale?'[^']*')")) {
-            throw Unsupported.INTERVAL_FIELD
-                    .at(Names.position(item.bareAlias()))
-                    .toException();
-        }
     }
 
     private Source source(BiplaneSqlParser.TableRefContext context) {
@@ -256,15 +285,6 @@ final class QueryBuilder {
             left = join(left, part);
         }
         return left;
-    }
-
-    /** CockroachDB's {@code [SHOW name]}: one row with the value of a session variable. */
-    private static Source variable(Query.Name name, Optional<Query.Alias> alias) {
-        Expr text = new Expr.StringLiteral(name.text(), name.position());
-        Expr.FunctionCall value = new Expr.FunctionCall(
-                "current_setting", List.of(text), false, false, name.position());
-        return new Query.Function(
-                value, false, Optional.of(alias.orElse(new Query.Alias(name.text(), List.of()))));
     }
 
     /** The statements in brackets that it has met so far. */
@@ -284,32 +304,8 @@ final class QueryBuilder {
                     alias,
                     Names.position(context));
         }
-        Optional<Statement> bracketed = ShownBuilder.statement(context, exprs);
-        if (bracketed.isPresent()) {
-            Query.Shown source = new Query.Shown(
-                    bracketed.get(),
-                    "[" + Unparser.unparse(bracketed.get()) + "]",
-                    alias,
-                    Names.position(context));
-            shown.add(source);
-            return source;
-        }
-        if (context.showSessions() != null) {
-            return new Query.Derived(
-                    StatusSyntax.shown(context.showSessions(), exprs),
-                    false,
-                    alias,
-                    Names.position(context));
-        }
-        if (context.showJobs() != null) {
-            return new Query.Derived(
-                    new JobBuilder(exprs, context).shown(context.showJobs()),
-                    false,
-                    alias,
-                    Names.position(context));
-        }
-        if (context.variable() != null) {
-            return variable(Names.dotted(context.variable()), alias);
+        if (context.statement() != null) {
+            return source(context.statement(), alias);
         }
         if (context.functionCall() != null) {
             return new Query.Function(
@@ -361,10 +357,12 @@ final class QueryBuilder {
         return keys;
     }
 
-    private Ordering ordering(BiplaneSqlParser.OrderingContext context) {
+    Ordering ordering(
+            List<BiplaneSqlParser.OrderItemContext> keys,
+            List<BiplaneSqlParser.LimitPartContext> parts) {
         Optional<Expr> limit = Optional.empty();
         Optional<Expr> offset = Optional.empty();
-        for (BiplaneSqlParser.LimitPartContext part : context.limitPart()) {
+        for (BiplaneSqlParser.LimitPartContext part : parts) {
             boolean isLimit = part.OFFSET() == null;
             if (isLimit ? limit.isPresent() : offset.isPresent()) {
                 throw twice(isLimit ? "LIMIT" : "OFFSET", part);
@@ -377,7 +375,7 @@ final class QueryBuilder {
                 offset = exprs.optional(part.expr());
             }
         }
-        return new Ordering(sorts(context.orderItem()), limit, offset);
+        return new Ordering(sorts(keys), limit, offset);
     }
 
     /** The count of {@code FETCH FIRST n ROWS ONLY}, 1 if it is left out. */

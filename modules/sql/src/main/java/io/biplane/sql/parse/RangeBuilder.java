@@ -25,10 +25,17 @@ final class RangeBuilder {
 
             target = new RangeStatement.OfDatabase(Optional.of(Names.name(context.database)));
         }
-        if (context.option != null) {
-            expect("details", context.option);
+        for (BiplaneSqlParser.NameContext word : context.words) {
+            if (word.getText().matches("(?i)keys|tables|indexes|explain")) {
+                throw SqlError.unsupported(
+                                "SHOW RANGES WITH " + word.getText(),
+                                "Use WITH DETAILS, or no option.",
+                                Names.position(word))
+                        .toException();
+            }
+            expect("details", word);
         }
-        return new RangeStatement.Show(target, context.option != null);
+        return new RangeStatement.Show(target, !context.words.isEmpty());
     }
 
     static RangeStatement fingerprints(

@@ -1,37 +1,50 @@
 package io.biplane.sql.parse;
 
+import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
-import io.biplane.sql.ast.UserStatement;
+import io.biplane.sql.error.SqlError;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
-/**
- * The statements in brackets whose rows come from running them, rather than from a system table.
- */
+/** Statements that stand for a table, in brackets or in WITH. */
 @NullMarked
 final class ShownBuilder {
     private ShownBuilder() {}
 
-    /** Empty if the source is of another kind. */
-    static Optional<Statement> statement(
-            BiplaneSqlParser.TablePrimaryContext source, ExprBuilder exprs) {
-        if (source.showFingerprints() != null) {
-            return Optional.of(RangeBuilder.fingerprints(source.showFingerprints(), exprs));
+    /** Refuses a statement with side effects. */
+    static Statement statement(BiplaneSqlParser.StatementContext context, ExprBuilder exprs) {
+        Statement statement = new AstBuilder(exprs).statement(context);
+        boolean isExplain = statement instanceof Statement.Explain explain
+                && !explain.options().contains(Statement.ExplainOption.ANALYZE);
+        if (!isExplain
+                && !(statement instanceof Statement.Select)
+                && context.getStart().getType() != BiplaneSqlLexer.SHOW) {
+            throw SqlError.unsupported(
+                            context.getStart().getText().toUpperCase(Locale.ROOT) + " as a table",
+                            "Run it as a statement. INSERT, UPDATE and DELETE may also be in the first WITH.",
+                            Names.position(context))
+                    .toException();
         }
-        if (source.showReplication() != null) {
-            return Optional.of(ReplicationBuilder.show(source.showReplication()));
-        }
-        if (source.showUsers() != null) {
-            return Optional.of(UserStatement.ShowUsers.INSTANCE);
-        }
-        if (source.virtualCluster() == null) {
-            return Optional.empty();
-        }
-        if (source.virtualCluster().SHOW() == null) {
-            throw SqlParser.syntaxError(source.virtualCluster().getStart());
-        }
-        return Optional.of(ControlBuilder.virtualCluster(source.virtualCluster()));
+        return statement;
+    }
+
+    /** CockroachDB's {@code [SHOW name]}: one row with the value of a session variable. */
+    static Query.Source variable(Query.Name name, Optional<Query.Alias> alias) {
+        Expr text = new Expr.StringLiteral(name.text(), name.position());
+        Expr.FunctionCall value = new Expr.FunctionCall(
+                "current_setting", List.of(text), false, false, name.position());
+        List<Query.Name> columns = alias.map(Query.Alias::columns)
+                .filter(names -> !names.isEmpty())
+                .orElse(List.of(name));
+        return new Query.Function(
+                value,
+                false,
+                Optional.of(new Query.Alias(
+                        alias.map(Query.Alias::name).orElse(name.text()), columns)));
     }
 }

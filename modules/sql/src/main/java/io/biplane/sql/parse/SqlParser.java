@@ -53,11 +53,13 @@ public final class SqlParser {
             // The grammar would take it for SHOW of a variable.
             throw Unsupported.MULTI_REGION.at(1).toException();
         }
-        AstBuilder builder = new AstBuilder();
+        AstBuilder builder = new AstBuilder(new ExprBuilder());
         Statement statement;
         try {
             UnsupportedStatements.check(tokens.getTokens());
-            statement = builder.statement(parseTree(tokens).statement());
+            BiplaneSqlParser.StatementContext tree = parseTree(tokens).statement();
+            RefusedClauses.check(tree);
+            statement = builder.statement(tree);
         } catch (SqlException failure) {
             throw UnsupportedFeatures.explain(tokens.getTokens(), failure);
         }

@@ -37,7 +37,7 @@ final class TableBuilder {
             } else if (element instanceof BiplaneSqlParser.ConstraintElementContext constraint) {
                 found.add(constraint(constraint.tableConstraint()));
             } else if (element instanceof BiplaneSqlParser.IndexElementContext index) {
-                indexes.add(IndexBuilder.index(index, exprs.queries().where(index.where())));
+                indexes.add(new IndexBuilder(exprs).index(index));
             }
             for (ConstraintDefinition constraint : found) {
                 if (constraint instanceof ConstraintDefinition.Unique unique) {
@@ -54,7 +54,9 @@ final class TableBuilder {
                 columns,
                 constraints,
                 indexes,
-                ignored(context.storageParameter()));
+                context.storageParameters() == null
+                        ? List.of()
+                        : ignored(context.storageParameters().storageParameter()));
     }
 
     private static void rejectSecondPrimaryKey(
@@ -122,13 +124,6 @@ final class TableBuilder {
         if (context.always != null) {
             RangeBuilder.expect("always", context.always);
         }
-        if (context.IDENTITY() == null) {
-            throw SqlError.unsupported(
-                            "a generated column",
-                            "Compute the value in a view or in the query.",
-                            Names.position(context))
-                    .toException();
-        }
         return new Statement.Identity(
                 context.always != null,
                 new ObjectBuilder(exprs).options(context.sequenceOption()),
@@ -140,7 +135,9 @@ final class TableBuilder {
         int position = Names.position(context);
         rejectDeferred(context.constraintTiming());
         if (context.UNIQUE() != null) {
-            return unique(name, IndexBuilder.columns(context.indexColumns()), position);
+            return new ConstraintDefinition.Unique(new IndexBuilder(exprs)
+                    .definition(
+                            name, true, context.indexColumns(), context.indexOptions(), position));
         }
         if (context.CHECK() != null) {
             return new ConstraintDefinition.Check(name, exprs.expr(context.expr()), position);

@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.Expr.TypeName;
+import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.tree.TerminalNode;
 
@@ -23,6 +24,11 @@ final class TypeBuilder {
     }
 
     TypeName scalarType(BiplaneSqlParser.ScalarTypeContext context, boolean isArray) {
+        if (context.intervalFields() != null) {
+            throw Unsupported.INTERVAL_FIELD
+                    .at(Names.position(context.intervalFields()))
+                    .toException();
+        }
         List<Integer> arguments = new ArrayList<>();
         for (TerminalNode number : context.INTEGER()) {
             arguments.add(literals.smallNumber(number.getSymbol()));

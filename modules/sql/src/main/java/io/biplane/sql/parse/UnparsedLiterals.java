@@ -12,13 +12,12 @@ import org.jspecify.annotations.NullMarked;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Hides the literals of statements that do not parse, since any of them may be a secret. */
 @NullMarked
 final class UnparsedLiterals {
-    /** Opens a dollar-quoted string, which the lexer does not know. */
+
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(?:[A-Za-z_]\\w*+)?\\$");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\d");
@@ -26,7 +25,7 @@ final class UnparsedLiterals {
     private static final Pattern BEFORE_SECRET =
             Pattern.compile("(?i)(?:password|passphrase)\\s*+=?\\s*+$");
 
-    /** How far from a token a keyword or a dollar quote is looked for. */
+    /** How far from a token a keyword is looked for. */
     private static final int CONTEXT_CHARS = 32;
 
     private UnparsedLiterals() {}
@@ -122,14 +121,6 @@ final class UnparsedLiterals {
         for (Token token : lexer.getAllTokens()) {
             int start = token.getStartIndex();
             hidden.append(text.getText(Interval.of(copied, start - 1)));
-            if (token.getText().equals("$")) {
-                Matcher quote = DOLLAR_QUOTE.matcher(
-                        text.getText(Interval.of(start, start + CONTEXT_CHARS)));
-                if (quote.lookingAt()) {
-                    int rest = text.size() - start - quote.end();
-                    return hidden + quote.group() + "*".repeat(length.applyAsInt(rest));
-                }
-            }
             hidden.append(hidden(token, length));
             copied = token.getStopIndex() + 1;
         }
@@ -138,12 +129,13 @@ final class UnparsedLiterals {
 
     private static String hidden(Token token, IntUnaryOperator length) {
         String text = token.getText();
-        int open = text.indexOf('\'') + 1;
+        int close = DollarQuotes.quoteLength(text);
+        int open = close > 1 ? close : text.indexOf('\'') + 1;
         return switch (token.getType()) {
             case BiplaneSqlLexer.STRING_LITERAL,
                     BiplaneSqlLexer.ESCAPE_STRING,
                     BiplaneSqlLexer.BYTES_LITERAL,
-                    BiplaneSqlLexer.HEX_LITERAL -> overwritten(text, open, 1, "*", length);
+                    BiplaneSqlLexer.HEX_LITERAL -> overwritten(text, open, close, "*", length);
             case BiplaneSqlLexer.UNTERMINATED_STRING -> overwritten(text, open, 0, "*", length);
             // Misplaced double quotes can swallow literals.
             case BiplaneSqlLexer.UNTERMINATED_IDENTIFIER ->

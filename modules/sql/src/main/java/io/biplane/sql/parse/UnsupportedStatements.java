@@ -28,13 +28,8 @@ final class UnsupportedStatements {
     }
 
     static final List<Group> GROUPS = List.of(
-            new Group(
-                    "A database has a fixed name and no options.",
-                    "alter database",
-                    "show create database"),
-            new Group("Create a schema of the new name, and its objects in it.", "alter schema"),
+            new Group("A database has no options.", "alter database", "show create database"),
             new Group("Use REASSIGN OWNED, REVOKE and DROP TABLE.", "drop owned"),
-            new Group("Connect as that user, or GRANT the role to this one.", "set role"),
             new Group(
                     "The planner goes by rules and needs no statistics.",
                     "create statistics",
@@ -44,7 +39,6 @@ final class UnsupportedStatements {
                     "Write rows by INSERT with several VALUES, and read them by SELECT.",
                     "export",
                     "import"),
-            new Group("Create an ordinary index.", "create inverted"),
             new Group("Use CREATE VIEW or CREATE TABLE AS.", "create materialized"),
             new Group("Leave it out: constraints are checked at once.", "set constraints"),
             new Group(
@@ -57,15 +51,22 @@ final class UnsupportedStatements {
                     "Move one range at a time: ALTER RANGE 7 RELOCATE FROM 1 TO 4, or RELOCATE LEASE TO 4.",
                     "alter range"),
             new Group("Use EXPLAIN (VERBOSE).", "explain verbose"),
-            new Group("SHOW CREATE TABLE has them.", "show indexes"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",
                     "create changefeed",
                     "show range"));
 
     /** What may follow the name in ALTER DATABASE and RANGE. */
-    private static final List<String> RANGE_ACTIONS =
-            List.of("configure", "owner", "relocate", "scatter", "split", "unsplit");
+    private static final List<String> RANGE_ACTIONS = List.of(
+            "configure",
+            "owner",
+            "relocate",
+            "rename",
+            "reset",
+            "scatter",
+            "set",
+            "split",
+            "unsplit");
 
     /** Words of the longest head. */
     private static final int HEAD_WORDS = 3;

@@ -42,7 +42,7 @@ class PasswordLiteralsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hush", "\"hush\"", "= 'hush'", "'hush", "$$a;hush$$", "e'hush\\u12'"})
+    @ValueSource(strings = {"hush", "\"hush\"", "= 'hush'", "'hush", "$$a;hush", "e'hush\\u12'"})
     void a_malformed_password_is_removed_and_remains_an_error(String password) {
         String sql = replace("ALTER USER a PASSWORD " + password).sql();
 

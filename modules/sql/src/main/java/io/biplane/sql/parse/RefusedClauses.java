@@ -1,0 +1,94 @@
+package io.biplane.sql.parse;
+
+import io.biplane.sql.error.SqlError;
+
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.tree.ErrorNode;
+import org.antlr.v4.runtime.tree.IterativeParseTreeWalker;
+import org.antlr.v4.runtime.tree.ParseTree;
+import org.antlr.v4.runtime.tree.ParseTreeListener;
+import org.antlr.v4.runtime.tree.TerminalNode;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Rules of the grammar that no builder reads. A statement that uses one is answered with 0A000. */
+@NullMarked
+final class RefusedClauses implements ParseTreeListener {
+    private RefusedClauses() {}
+
+    static void check(ParseTree tree) {
+        new IterativeParseTreeWalker().walk(new RefusedClauses(), tree);
+    }
+
+    private static @Nullable String feature(int rule) {
+        return switch (rule) {
+            // Tables
+            case BiplaneSqlParser.RULE_computed -> "a computed column";
+            case BiplaneSqlParser.RULE_onUpdate -> "ON UPDATE of a column";
+            case BiplaneSqlParser.RULE_notVisible -> "a hidden column";
+            case BiplaneSqlParser.RULE_columnFamily -> "FAMILY on a column";
+            case BiplaneSqlParser.RULE_constraintIfNotExists -> "ADD CONSTRAINT IF NOT EXISTS";
+            case BiplaneSqlParser.RULE_indexExpression -> "an index on an expression";
+            case BiplaneSqlParser.RULE_operatorClass -> "an operator class";
+            case BiplaneSqlParser.RULE_indexNulls -> "NULLS FIRST or LAST in an index";
+            case BiplaneSqlParser.RULE_inverted -> "an inverted index";
+            case BiplaneSqlParser.RULE_hashSharding -> "a hash-sharded index";
+            case BiplaneSqlParser.RULE_indexParameters -> "a storage parameter of an index";
+            case BiplaneSqlParser.RULE_indexVisibility -> "the visibility of an index";
+            case BiplaneSqlParser.RULE_onUpdateChange -> "changing ON UPDATE";
+            case BiplaneSqlParser.RULE_visibilityChange -> "changing the visibility of a column";
+            case BiplaneSqlParser.RULE_dropStored -> "DROP STORED";
+            case BiplaneSqlParser.RULE_showIndexes -> "SHOW INDEX";
+            case BiplaneSqlParser.RULE_showCreateAll -> "SHOW CREATE ALL";
+            // Schema changes
+            case BiplaneSqlParser.RULE_alterPrimaryKey -> "ALTER PRIMARY KEY";
+            case BiplaneSqlParser.RULE_parameterChange -> "changing a storage parameter";
+            case BiplaneSqlParser.RULE_renameSchema -> "renaming a schema";
+            case BiplaneSqlParser.RULE_renameDatabase -> "renaming a database";
+            // Expressions
+            case BiplaneSqlParser.RULE_annotation -> "a type annotation";
+            case BiplaneSqlParser.RULE_createExtension -> "CREATE EXTENSION";
+            case BiplaneSqlParser.RULE_likeAny -> "LIKE with ANY or ALL";
+            case BiplaneSqlParser.RULE_bitOperator -> "this operator";
+            case BiplaneSqlParser.RULE_complement -> "the prefix operator ~";
+            case BiplaneSqlParser.RULE_clockFunction -> "this date or time function";
+            // Backups and roles
+            case BiplaneSqlParser.RULE_backupDetail -> "this form of SHOW BACKUP";
+            case BiplaneSqlParser.RULE_roleOption -> "this role option";
+            case BiplaneSqlParser.RULE_adminOption -> "WITH ADMIN OPTION";
+            case BiplaneSqlParser.RULE_adminOptionFor -> "ADMIN OPTION FOR";
+            case BiplaneSqlParser.RULE_roleGrants -> "SHOW GRANTS ON ROLE";
+            case BiplaneSqlParser.RULE_typeTarget -> "a privilege on a type";
+            case BiplaneSqlParser.RULE_connectionTarget -> "a privilege on an external connection";
+            // Queries and sessions
+            case BiplaneSqlParser.RULE_indexHint -> "an index hint";
+            case BiplaneSqlParser.RULE_changeLimit -> "ORDER BY or LIMIT in a change";
+            case BiplaneSqlParser.RULE_roleSetting -> "a default for session variables";
+            case BiplaneSqlParser.RULE_setRole -> "SET ROLE";
+            case BiplaneSqlParser.RULE_showStatus -> "SHOW of a status";
+            case BiplaneSqlParser.RULE_columnCollation -> "a collation";
+            default -> null;
+        };
+    }
+
+    @Override
+    public void enterEveryRule(ParserRuleContext context) {
+        String feature = feature(context.getRuleIndex());
+        if (feature != null) {
+            throw SqlError.unsupported(
+                            feature,
+                            "Leave it out: docs/sql.md lists the supported SQL.",
+                            Names.position(context))
+                    .toException();
+        }
+    }
+
+    @Override
+    public void exitEveryRule(ParserRuleContext context) {}
+
+    @Override
+    public void visitTerminal(TerminalNode node) {}
+
+    @Override
+    public void visitErrorNode(ErrorNode node) {}
+}
