@@ -17,48 +17,25 @@ import java.util.TreeMap;
 final class AclCodec {
     private AclCodec() {}
 
-    static byte[] encode(Acl acl) {
-        ByteWriter out = new ByteWriter(64);
-        write(out, acl);
-        return out.toBytes();
-    }
-
-    /** Comments follow only if there are any. */
-    static byte[] encode(DatabaseDescriptor database) {
-        DatabaseAccess access = database.access();
-        ByteWriter out = new ByteWriter(128).text(database.name());
+    static void write(ByteWriter out, DatabaseAccess access) {
         write(out, access.database());
         write(out, access.schema());
         for (SortedMap<String, Acl> defaults :
                 List.of(access.defaults(), access.schemaDefaults())) {
             out.list(defaults.values(), acl -> write(out, acl));
         }
-        if (!database.comments().equals(Comments.NONE)) {
-            database.comments().write(out);
-        }
-        return out.toBytes();
     }
 
-    private static void write(ByteWriter out, Acl acl) {
+    static void write(ByteWriter out, Acl acl) {
         out.text(acl.owner()).varint(acl.grants().size());
         acl.grants().forEach((grantee, privileges) -> out.text(grantee).text(privileges.stored()));
     }
 
-    static Acl acl(byte[] bytes) {
-        return acl(new ByteReader(bytes));
+    static DatabaseAccess access(ByteReader in) {
+        return new DatabaseAccess(acl(in), acl(in), defaults(in), defaults(in));
     }
 
-    static DatabaseDescriptor database(long id, long version, byte[] bytes) {
-        ByteReader in = new ByteReader(bytes);
-        return new DatabaseDescriptor(
-                id,
-                in.text(),
-                version,
-                new DatabaseAccess(acl(in), acl(in), defaults(in), defaults(in)),
-                in.atEnd() ? Comments.NONE : Comments.read(in));
-    }
-
-    private static Acl acl(ByteReader in) {
+    static Acl acl(ByteReader in) {
         String owner = in.text();
         TreeMap<String, PrivilegeSet> grants = new TreeMap<>();
         for (long left = in.varint(); left > 0; left--) {

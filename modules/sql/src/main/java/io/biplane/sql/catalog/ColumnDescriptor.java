@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param isHidden left out of {@code *} and of INSERT without a column list
  * @param defaultSql canonical text of the DEFAULT expression
  * @param state statements can name only public columns
+ * @param onUpdateSql canonical text of the ON UPDATE expression
+ * @param family the column family that the definition named; it has no effect on storage
  */
 public record ColumnDescriptor(
         int id,
@@ -19,7 +21,10 @@ public record ColumnDescriptor(
         boolean isNullable,
         boolean isHidden,
         Optional<String> defaultSql,
-        ElementState state) {
+        ElementState state,
+        Optional<String> onUpdateSql,
+        Optional<Computed> computed,
+        Optional<String> family) {
     /** A public column. */
     public ColumnDescriptor(
             int id,
@@ -28,7 +33,17 @@ public record ColumnDescriptor(
             boolean isNullable,
             boolean isHidden,
             Optional<String> defaultSql) {
-        this(id, name, type, isNullable, isHidden, defaultSql, ElementState.PUBLIC);
+        this(
+                id,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                ElementState.PUBLIC,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public boolean isPublic() {
@@ -40,22 +55,115 @@ public record ColumnDescriptor(
     }
 
     public ColumnDescriptor withDefault(Optional<String> sql) {
-        return new ColumnDescriptor(id, name, type, isNullable, isHidden, sql, state);
+        return new ColumnDescriptor(
+                id, name, type, isNullable, isHidden, sql, state, onUpdateSql, computed, family);
     }
 
     public ColumnDescriptor withName(String newName) {
-        return new ColumnDescriptor(id, newName, type, isNullable, isHidden, defaultSql, state);
+        return new ColumnDescriptor(
+                id,
+                newName,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                state,
+                onUpdateSql,
+                computed,
+                family);
     }
 
     public ColumnDescriptor withType(SqlType newType) {
-        return new ColumnDescriptor(id, name, newType, isNullable, isHidden, defaultSql, state);
+        return new ColumnDescriptor(
+                id,
+                name,
+                newType,
+                isNullable,
+                isHidden,
+                defaultSql,
+                state,
+                onUpdateSql,
+                computed,
+                family);
     }
 
     public ColumnDescriptor withNullable(boolean isNow) {
-        return new ColumnDescriptor(id, name, type, isNow, isHidden, defaultSql, state);
+        return new ColumnDescriptor(
+                id, name, type, isNow, isHidden, defaultSql, state, onUpdateSql, computed, family);
     }
 
     public ColumnDescriptor withState(ElementState newState) {
-        return new ColumnDescriptor(id, name, type, isNullable, isHidden, defaultSql, newState);
+        return new ColumnDescriptor(
+                id,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                newState,
+                onUpdateSql,
+                computed,
+                family);
+    }
+
+    public ColumnDescriptor withId(int newId) {
+        return new ColumnDescriptor(
+                newId,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                state,
+                onUpdateSql,
+                computed,
+                family);
+    }
+
+    public ColumnDescriptor withHidden(boolean isNow) {
+        return new ColumnDescriptor(
+                id,
+                name,
+                type,
+                isNullable,
+                isNow,
+                defaultSql,
+                state,
+                onUpdateSql,
+                computed,
+                family);
+    }
+
+    public ColumnDescriptor withOnUpdate(Optional<String> sql) {
+        return new ColumnDescriptor(
+                id, name, type, isNullable, isHidden, defaultSql, state, sql, computed, family);
+    }
+
+    public ColumnDescriptor withComputed(Optional<Computed> how) {
+        return new ColumnDescriptor(
+                id, name, type, isNullable, isHidden, defaultSql, state, onUpdateSql, how, family);
+    }
+
+    public ColumnDescriptor withFamily(Optional<String> newFamily) {
+        return new ColumnDescriptor(
+                id,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                state,
+                onUpdateSql,
+                computed,
+                newFamily);
+    }
+
+    public boolean isComputed() {
+        return computed.isPresent();
+    }
+
+    /** Whether it exists only as the key of an expression index. */
+    public boolean isIndexExpression() {
+        return computed.isPresent() && computed.get().form() == Computed.Form.INDEX_EXPRESSION;
     }
 }

@@ -21,7 +21,8 @@ public record IndexDescriptor(
         List<Integer> stored,
         boolean isUnique,
         Optional<String> predicateSql,
-        ElementState state) {
+        ElementState state,
+        IndexOptions options) {
     /** One key column, by its position in the table. */
     public record Column(int ordinal, boolean isDescending) {}
 
@@ -51,11 +52,12 @@ public record IndexDescriptor(
     }
 
     public IndexDescriptor withId(long newId) {
-        return new IndexDescriptor(newId, name, columns, stored, isUnique, predicateSql, state);
+        return new IndexDescriptor(
+                newId, name, columns, stored, isUnique, predicateSql, state, options);
     }
 
     public IndexDescriptor withPredicate(Optional<String> sql) {
-        return new IndexDescriptor(id, name, columns, stored, isUnique, sql, state);
+        return new IndexDescriptor(id, name, columns, stored, isUnique, sql, state, options);
     }
 
     /** The same after the table's columns have moved. */
@@ -70,14 +72,22 @@ public record IndexDescriptor(
                 stored.stream().map(moved::applyAsInt).toList(),
                 isUnique,
                 predicateSql,
-                state);
+                state,
+                options);
     }
 
     public IndexDescriptor withState(ElementState newState) {
-        return new IndexDescriptor(id, name, columns, stored, isUnique, predicateSql, newState);
+        return new IndexDescriptor(
+                id, name, columns, stored, isUnique, predicateSql, newState, options);
     }
 
     public IndexDescriptor withName(String newName) {
-        return new IndexDescriptor(id, newName, columns, stored, isUnique, predicateSql, state);
+        return new IndexDescriptor(
+                id, newName, columns, stored, isUnique, predicateSql, state, options);
+    }
+
+    public IndexDescriptor withOptions(IndexOptions newOptions) {
+        return new IndexDescriptor(
+                id, name, columns, stored, isUnique, predicateSql, state, newOptions);
     }
 }

@@ -80,7 +80,7 @@ public final class StoredIndex {
                 table,
                 table.primaryKeyName(),
                 KeyEncoding.indexPrefix(tenantPrefix, table.id(), table.primaryIndexId()),
-                ascending(table.keyOrdinals()),
+                table.keyColumns(),
                 all,
                 new int[0]);
         // A delete-only column is read, so that its index entries can be found, and not written.

@@ -4,9 +4,13 @@ import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.KeyEncoding;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * One table.
@@ -16,12 +20,15 @@ import java.util.OptionalInt;
  * @param databaseId of its database; for a system table, of the database that its rows describe
  * @param keyOrdinals positions in {@code columns} of the primary key's columns, in key order, at
  *     least one
+ * @param keyLayout their directions, and whether the first is a shard
  * @param indexes beside the primary one
  * @param nextIndexId above the ids of all indexes there are and were
  * @param acl its owner and grants. An encoded plan leaves them out.
  * @param nextColumnId above the ids of all columns there are and were; raised to that if it is not
  * @param primaryIndexId of the index that holds whole rows
  * @param primaryKeyName of that index and its constraint
+ * @param parameters storage parameters such as {@code schema_locked} and those of row-level TTL,
+ *     each with its value as SQL, as SHOW CREATE prints it
  * @param change the schema change that it is in the middle of
  */
 public record TableDescriptor(
@@ -31,6 +38,7 @@ public record TableDescriptor(
         String name,
         List<ColumnDescriptor> columns,
         List<Integer> keyOrdinals,
+        KeyLayout keyLayout,
         List<IndexDescriptor> indexes,
         long nextIndexId,
         Acl acl,
@@ -39,6 +47,7 @@ public record TableDescriptor(
         String primaryKeyName,
         Constraints constraints,
         ObjectInfo info,
+        SortedMap<String, String> parameters,
         Optional<PendingChange> change) {
     /** The {@link #databaseId} of a system table whose rows do not depend on a database. */
     public static final long NO_DATABASE = 0;
@@ -47,6 +56,7 @@ public record TableDescriptor(
         columns = List.copyOf(columns);
         keyOrdinals = List.copyOf(keyOrdinals);
         indexes = List.copyOf(indexes);
+        parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
         nextColumnId = Math.max(nextColumnId, lastColumnId(columns) + 1);
     }
 
@@ -67,6 +77,7 @@ public record TableDescriptor(
                 name,
                 columns,
                 keyOrdinals,
+                KeyLayout.ASCENDING,
                 indexes,
                 nextIndexId,
                 Acl.OF_ROOT,
@@ -75,6 +86,7 @@ public record TableDescriptor(
                 name + "_pkey",
                 Constraints.NONE,
                 ObjectInfo.NONE,
+                new TreeMap<>(),
                 Optional.empty());
     }
 
@@ -189,6 +201,14 @@ public record TableDescriptor(
         return columns.get(ordinal);
     }
 
+    /** The primary key's columns with their directions. */
+    public List<IndexDescriptor.Column> keyColumns() {
+        return IntStream.range(0, keyOrdinals.size())
+                .mapToObj(position -> new IndexDescriptor.Column(
+                        keyOrdinals.get(position), keyLayout.descending().contains(position)))
+                .toList();
+    }
+
     public boolean isKeyColumn(int ordinal) {
         return keyOrdinals.contains(ordinal);
     }
@@ -227,6 +247,7 @@ public record TableDescriptor(
         private String name;
         private List<ColumnDescriptor> columns;
         private List<Integer> keyOrdinals;
+        private KeyLayout keyLayout;
         private List<IndexDescriptor> indexes;
         private long nextIndexId;
         private Acl acl;
@@ -235,6 +256,7 @@ public record TableDescriptor(
         private String primaryKeyName;
         private Constraints constraints;
         private ObjectInfo info;
+        private SortedMap<String, String> parameters;
         private Optional<PendingChange> change;
 
         private Builder(TableDescriptor table) {
@@ -244,6 +266,7 @@ public record TableDescriptor(
             name = table.name;
             columns = table.columns;
             keyOrdinals = table.keyOrdinals;
+            keyLayout = table.keyLayout;
             indexes = table.indexes;
             nextIndexId = table.nextIndexId;
             acl = table.acl;
@@ -252,6 +275,7 @@ public record TableDescriptor(
             primaryKeyName = table.primaryKeyName;
             constraints = table.constraints;
             info = table.info;
+            parameters = table.parameters;
             change = table.change;
         }
 
@@ -282,6 +306,15 @@ public record TableDescriptor(
 
         public Builder keyOrdinals(List<Integer> value) {
             keyOrdinals = value;
+            return this;
+        }
+
+        /**
+         * The primary key's columns and directions; {@code bucketCount} as in {@link KeyLayout}.
+         */
+        public Builder key(List<IndexDescriptor.Column> key, int bucketCount) {
+            keyOrdinals = key.stream().map(IndexDescriptor.Column::ordinal).toList();
+            keyLayout = KeyLayout.of(key, bucketCount);
             return this;
         }
 
@@ -325,6 +358,11 @@ public record TableDescriptor(
             return this;
         }
 
+        public Builder parameters(SortedMap<String, String> value) {
+            parameters = value;
+            return this;
+        }
+
         public Builder change(Optional<PendingChange> value) {
             change = value;
             return this;
@@ -338,6 +376,7 @@ public record TableDescriptor(
                     name,
                     columns,
                     keyOrdinals,
+                    keyLayout,
                     indexes,
                     nextIndexId,
                     acl,
@@ -346,6 +385,7 @@ public record TableDescriptor(
                     primaryKeyName,
                     constraints,
                     info,
+                    parameters,
                     change);
         }
     }

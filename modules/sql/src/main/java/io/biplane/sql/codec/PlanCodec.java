@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  */
 public final class PlanCodec {
     /** Any change but a new kind of node, function or type takes the next one. */
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
 
     private PlanCodec() {}
 

@@ -4,6 +4,7 @@ import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.IndexOptions;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.PendingChange.OtherKey;
 import io.biplane.sql.catalog.PendingChange.Phase;
@@ -93,7 +94,8 @@ final class ChangePhases {
                         .toList(),
                 true,
                 Optional.empty(),
-                ElementState.PUBLIC);
+                ElementState.PUBLIC,
+                IndexOptions.PLAIN);
     }
 
     /** The two primary keys swap roles, and so do the indexes that lead to them. */

@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Statement.IndexDefinition;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.IndexOptions;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -49,7 +50,8 @@ final class IndexDefinitions {
                 stored,
                 index.isUnique(),
                 index.where().map(where -> Binder.indexPredicateSql(where, table, settings)),
-                ElementState.PUBLIC));
+                ElementState.PUBLIC,
+                IndexOptions.PLAIN));
     }
 
     /** Fails with 42P07 if an index of the table has the name. */

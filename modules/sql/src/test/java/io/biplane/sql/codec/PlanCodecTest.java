@@ -171,10 +171,10 @@ class PlanCodecTest {
 
     @Test
     void when_aNewerReleaseWroteIt_then_thatIsWhatTheReaderSays() {
-        assertThat(reason(new ByteWriter(8).varint(3))).isEqualTo(Reason.FUTURE_VERSION);
-        assertThat(reason(new ByteWriter(8).varint(2).varint(99))).isEqualTo(Reason.UNKNOWN_TYPE);
+        assertThat(reason(new ByteWriter(8).varint(4))).isEqualTo(Reason.FUTURE_VERSION);
+        assertThat(reason(new ByteWriter(8).varint(3).varint(99))).isEqualTo(Reason.UNKNOWN_TYPE);
         // A read of a filter of a filter …, which has no end.
-        ByteWriter deep = new ByteWriter(8).varint(2).varint(1);
+        ByteWriter deep = new ByteWriter(8).varint(3).varint(1);
         for (int i = 0; i < 100_000; i++) {
             deep.varint(4);
         }
