@@ -64,7 +64,7 @@ import java.util.stream.Stream;
  */
 final class World {
     /** The cluster must be up within this. Our choice: boot takes a few virtual seconds. */
-    private static final long BOOT_PATIENCE_NANOS = 120_000_000_000L;
+    static final long BOOT_PATIENCE_NANOS = 120_000_000_000L;
     /** Quiet time between set-up and zero, so that the load begins on a settled cluster. */
     private static final long SETTLE_NANOS = 2_000_000_000L;
 

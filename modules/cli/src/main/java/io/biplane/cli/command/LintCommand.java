@@ -5,6 +5,7 @@ import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.ScenarioFlags;
+import io.biplane.cli.lint.MigrationLint;
 import io.biplane.report.export.JsonText;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
@@ -13,6 +14,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
 import io.biplane.search.process.Timings;
 
@@ -25,20 +27,34 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** {@code biplane lint}: checks scenario files and shows every mistake at once. */
-@Command(name = "lint", description = "Check scenario and lesson files and report all errors.")
+@Command(
+        name = "lint",
+        description = "Check scenarios, lessons or SQL migrations and report all errors.")
 final class LintCommand implements Callable<Integer> {
     /** Our choice: one of five choices is missed in one file of a thousand. */
     private static final int OTHER_SEEDS = 32;
 
     private final CliEnvironment environment;
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Scenario files.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description =
+                    "Scenario or lesson files; or .sql files and folders, which are applied in Flyway's"
+                            + " order to an empty cluster.")
     private List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--database",
+            paramLabel = "NAME",
+            description = "Database that is created for the SQL files. Default: defaultdb.")
+    private Optional<String> database = Optional.empty();
 
     @Option(
             names = "--expanded",
@@ -65,6 +81,17 @@ final class LintCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         environment.timings().enter(Timings.Phase.LANGUAGE);
+        if (files.stream().anyMatch(MigrationLint::takes)) {
+            if (expanded) {
+                throw CommandFailure.usage("--expanded is for scenarios, not for SQL files");
+            }
+            return new MigrationLint(files, environment)
+                    .run(scenarioFlags, database, format.isJson(), consoleFlags)
+                    .number();
+        }
+        if (database.isPresent()) {
+            throw CommandFailure.usage("--database is for SQL files, not for scenarios");
+        }
         if (format.isJson()) {
             return json().number();
         }

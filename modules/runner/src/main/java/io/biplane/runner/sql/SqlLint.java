@@ -84,20 +84,34 @@ public final class SqlLint {
 
     private static Optional<Problem> problem(
             SqlStatement statement, String sql, IntUnaryOperator originOf) {
-        return error(sql).map(error -> {
-            int codePoints =
-                    Math.clamp(error.position() - 1, 0, sql.codePointCount(0, sql.length()));
-            int index = sql.offsetByCodePoints(0, codePoints);
-            return statement
-                    .file()
-                    .problem(
-                            statement.offset() + originOf.applyAsInt(index),
-                            message(error),
-                            sql.startsWith(":", index)
-                                    ? "is this variable defined? \\set it, or list it under the"
-                                            + " load's 'variables'"
-                                    : error.hint());
-        });
+        return error(sql).map(error -> problem(statement, sql, originOf, error));
+    }
+
+    /** The server's refusal of a statement, at its place in the file. */
+    public static Problem refusal(SqlStatement statement, SqlError error) {
+        String sql = statement.text();
+        return statement
+                .file()
+                .problem(statement.offset() + index(sql, error), message(error), error.hint());
+    }
+
+    private static Problem problem(
+            SqlStatement statement, String sql, IntUnaryOperator originOf, SqlError error) {
+        int index = index(sql, error);
+        return statement
+                .file()
+                .problem(
+                        statement.offset() + originOf.applyAsInt(index),
+                        message(error),
+                        sql.startsWith(":", index)
+                                ? "is this variable defined? \\set it, or list it under the"
+                                        + " load's 'variables'"
+                                : error.hint());
+    }
+
+    private static int index(String sql, SqlError error) {
+        return sql.offsetByCodePoints(
+                0, Math.clamp(error.position() - 1, 0, sql.codePointCount(0, sql.length())));
     }
 
     private static String message(SqlError error) {

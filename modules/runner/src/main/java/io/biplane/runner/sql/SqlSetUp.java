@@ -40,8 +40,25 @@ public final class SqlSetUp {
         this.session = session;
     }
 
+    /** Follows the statements of a file. */
+    @FunctionalInterface
+    public interface Observer {
+        /** Called once per statement, however often it is tried. */
+        default void starting(SqlStatement statement) {}
+
+        /** If this returns, the file continues without the statement. */
+        void refused(SqlStatement statement, SqlError error);
+    }
+
     /** @throws SetUpFailed with the place of the first statement that fails */
     public static void run(SetUpSpec file, SimClusters clusters) {
+        run(file, clusters, (statement, error) -> {
+            throw new SetUpFailed(statement + ": " + SqlErrors.text(error));
+        });
+    }
+
+    /** @throws SetUpFailed if a statement gets no answer */
+    public static void run(SetUpSpec file, SimClusters clusters, Observer observer) {
         SimCluster cluster = clusters.of(file.virtualCluster());
         String address = clusters.addressOf(file.virtualCluster());
         // This also waits until the virtual cluster answers.
@@ -60,34 +77,48 @@ public final class SqlSetUp {
                 .ifPresent(error -> {
                     throw new SetUpFailed("setup: " + SqlErrors.text(error));
                 });
-        setUp.run(file);
+        setUp.run(file, observer);
         session.close();
     }
 
-    private void run(SetUpSpec file) {
-        List<SqlStatement> statements = file.statements();
-        boolean isOpen = false;
-        int transactionStart = 0;
-        int retries = 0;
-        int next = 0;
-        while (next < statements.size()) {
-            SqlStatement statement = statements.get(next);
+    private void run(SetUpSpec file, Observer observer) {
+        // The statements that have succeeded in the open transaction, from its BEGIN.
+        List<SqlStatement> open = new ArrayList<>();
+        for (SqlStatement statement : file.statements()) {
+            observer.starting(statement);
             Optional<SqlError> error = execute(sql(statement, file), statement);
-            if (error.isEmpty()) {
-                next++;
-                isOpen = statement.kind().leavesOpen(isOpen);
-                if (!isOpen) {
-                    transactionStart = next;
-                    retries = 0;
-                }
-            } else if (error.get().isRetryable() && retries++ < RETRIES_MAX) {
-                execute("ROLLBACK", statement);
-                isOpen = false;
-                next = transactionStart;
-            } else {
-                throw new SetUpFailed(statement + ": " + SqlErrors.text(error.get()));
+            for (int i = 0;
+                    i < RETRIES_MAX && error.filter(SqlError::isRetryable).isPresent();
+                    i++) {
+                error = repeat(open, file, statement)
+                        .or(() -> execute(sql(statement, file), statement));
+            }
+            error.ifPresent(refusal -> observer.refused(statement, refusal));
+            if (!statement.kind().leavesOpen(!open.isEmpty())) {
+                open.clear();
+            } else if (error.isEmpty()) {
+                open.add(statement);
+            } else if (!open.isEmpty() && execute("SELECT 1", statement).isPresent()) {
+                // The refusal has aborted the transaction. Later statements need its earlier
+                // part, which is committed so that no further refusal repeats it again.
+                repeat(open, file, statement);
+                execute("COMMIT", statement);
+                open.subList(1, open.size()).clear();
+                execute(open.getFirst().text(), statement);
             }
         }
+    }
+
+    /** Rolls back, and runs the statements again up to the first error. */
+    private Optional<SqlError> repeat(List<SqlStatement> open, SetUpSpec file, Object origin) {
+        execute("ROLLBACK", origin);
+        for (SqlStatement statement : open) {
+            Optional<SqlError> error = execute(sql(statement, file), statement);
+            if (error.isPresent()) {
+                return error;
+            }
+        }
+        return Optional.empty();
     }
 
     /** A file may create the database that it runs in, although that exists by then. */

@@ -7,19 +7,14 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.syntax.TreeWriter;
-import io.biplane.scenario.script.Migrations;
+import io.biplane.scenario.script.MigrationFiles;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -37,9 +32,6 @@ import java.util.stream.Stream;
 @NullMarked
 final class SqlFolder {
     private static final String FILES = SqlKeys.FILES.name();
-
-    /** Of all files together. Our choice: every seed of a swarm runs them again. */
-    private static final long BYTES_MAX = 4 << 20;
 
     private final Path scenario;
     private final ReadContext context;
@@ -90,15 +82,11 @@ final class SqlFolder {
             if (Files.isRegularFile(path)) {
                 readFile(name, path, position);
             } else if (Files.isDirectory(path)) {
-                try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-                    for (String inner : Migrations.inOrder(all.filter(Files::isRegularFile)
-                            .map(file -> path.relativize(file).toString().replace('\\', '/'))
-                            .toList())) {
-                        readFile(name + "/" + inner, path.resolve(inner), position);
-                    }
+                for (String inner : MigrationFiles.in(path)) {
+                    readFile(name + "/" + inner, path.resolve(inner), position);
                 }
             }
-        } catch (IOException | UncheckedIOException | InvalidPathException unreadable) {
+        } catch (IOException | InvalidPathException unreadable) {
             refuse(name, position, "cannot read '" + name + "': " + unreadable, "check the path");
         }
     }
@@ -108,17 +96,17 @@ final class SqlFolder {
             return;
         }
         bytes += Files.size(path);
-        if (bytes > BYTES_MAX) {
+        if (bytes > MigrationFiles.BYTES_MAX) {
             refuse(
                     name,
                     position,
-                    "the SQL files have more than " + (BYTES_MAX >> 20) + " MiB",
+                    "the SQL files have more than " + (MigrationFiles.BYTES_MAX >> 20) + " MiB",
                     "generate rows with INSERT … SELECT … FROM generate_series(1, 10000)");
             return;
         }
         try {
             SourcePosition start = new SourcePosition(path.toString(), 1, 1, "");
-            add(name, new Tree.Scalar(decoded(Files.readAllBytes(path)), false, start));
+            add(name, new Tree.Scalar(MigrationFiles.text(path), false, start));
         } catch (CharacterCodingException _) {
             refuse(
                     name,
@@ -126,15 +114,6 @@ final class SqlFolder {
                     "'" + name + "' is not a text file in UTF-8",
                     "save it as UTF-8");
         }
-    }
-
-    /** Without a byte order mark, and with LF as the end of every line. */
-    private static String decoded(byte[] content) throws CharacterCodingException {
-        int mark = content.length < 2 ? 0 : ByteBuffer.wrap(content).getChar();
-        Charset charset =
-                mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        String text = charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-        return text.replaceFirst("^\uFEFF", "").replaceAll("\r\n?", "\n").stripTrailing() + "\n";
     }
 
     private void refuse(String name, SourcePosition position, String message, String remedy) {

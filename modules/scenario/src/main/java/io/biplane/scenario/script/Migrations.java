@@ -37,7 +37,7 @@ public final class Migrations {
                 && !UNDO.matcher(path).find();
     }
 
-    /** By version, so that V2 precedes V10; then those without one, such as {@code R__x.sql}. */
+    /** By version, so that V2 precedes V10; then those without one; {@code R__x.sql} last. */
     public static List<String> inOrder(Collection<String> paths) {
         List<String> all = paths.stream().filter(Migrations::isMigration).toList();
         Set<String> ups = all.stream()
@@ -47,6 +47,7 @@ public final class Migrations {
         return all.stream()
                 .filter(path -> !(DOWN.matcher(path).find() && ups.contains(stem(path))))
                 .sorted(Comparator.comparing(Migrations::version)
+                        .thenComparing(path -> ("/" + path).contains("/R__"))
                         .thenComparing(Migrations::padded)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();

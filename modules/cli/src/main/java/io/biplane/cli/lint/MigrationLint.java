@@ -1,0 +1,180 @@
+package io.biplane.cli.lint;
+
+import io.biplane.checker.history.Visible;
+import io.biplane.cli.flags.ConsoleFlags;
+import io.biplane.cli.flags.Problems;
+import io.biplane.cli.flags.ScenarioFlags;
+import io.biplane.report.export.JsonText;
+import io.biplane.runner.MigrationCheck;
+import io.biplane.runner.sql.SqlLint;
+import io.biplane.runner.sql.SqlSetUp;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.SetUpSpec;
+import io.biplane.scenario.script.MigrationFiles;
+import io.biplane.scenario.script.SqlStatement;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.CommandFailure;
+import io.biplane.search.process.ExitCode;
+import io.biplane.sql.error.SqlError;
+import io.biplane.testbed.client.SetUpFailed;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Applies SQL files to an empty cluster, and reports every statement that is refused. */
+public final class MigrationLint {
+    /** One node is the fastest, and refuses the same statements. Flags can change it. */
+    private static final String CLUSTER =
+            "scenario: lint\nhorizon: 1s\nclusters: { east: { nodes: 1 } }\n";
+
+    private static final long PROGRESS_NANOS = 2_000_000_000L;
+
+    private final CliEnvironment environment;
+
+    /** By name, in the order in which the files are applied. */
+    private final Map<String, FileReport> files = new LinkedHashMap<>();
+
+    /** @throws CommandFailure unless the paths are SQL files, or folders that have some */
+    public MigrationLint(List<Path> paths, CliEnvironment environment) {
+        this.environment = environment;
+        try {
+            for (Path path : paths) {
+                check(path);
+            }
+            long bytes = 0;
+            for (Path file : MigrationFiles.named(paths)) {
+                bytes += Files.size(file);
+                if (bytes > MigrationFiles.BYTES_MAX) {
+                    throw CommandFailure.usage("with " + file + ", the SQL files have more than "
+                            + (MigrationFiles.BYTES_MAX >> 20) + " MiB; leave out bulk data");
+                }
+                files.put(file.toString(), new FileReport(file));
+            }
+        } catch (IOException unreadable) {
+            throw CommandFailure.of("cannot read the SQL files", unreadable);
+        }
+        if (files.isEmpty()) {
+            throw CommandFailure.usage("these files only undo migrations; name their folder");
+        }
+    }
+
+    /** Whether a path is for this class, and not a scenario. */
+    public static boolean takes(Path path) {
+        return Files.isDirectory(path)
+                || path.toString().toLowerCase(Locale.ROOT).endsWith(".sql");
+    }
+
+    private static void check(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            throw CommandFailure.usage("there is no file or folder " + path);
+        }
+        if (!takes(path)) {
+            throw CommandFailure.usage(
+                    path + " is no .sql file; lint scenarios and SQL files in separate commands");
+        }
+        if (Files.isDirectory(path) && MigrationFiles.in(path).isEmpty()) {
+            throw CommandFailure.usage(
+                    path + " has no .sql files to apply; to lint scenarios, name their files");
+        }
+    }
+
+    /** @param database in which the files run; empty for the default one */
+    public ExitCode run(
+            ScenarioFlags flags, Optional<String> database, boolean isJson, ConsoleFlags console) {
+        // Without one file, later ones would be refused only for what it creates.
+        boolean isApplied = isSound();
+        if (isApplied) {
+            try {
+                ScenarioFile cluster = flags.parse("lint", CLUSTER, environment);
+                apply(cluster.scenarios(cluster.seed()).getFirst(), database);
+            } catch (InvalidScenario invalid) {
+                return Problems.refuse(invalid, environment, console);
+            } catch (SetUpFailed failed) {
+                printProblems(console);
+                throw new CommandFailure(ExitCode.INCONCLUSIVE, "stopped: " + failed.getMessage());
+            }
+        }
+        if (isJson) {
+            environment.out().print(JsonText.of(json -> {
+                json.writeStartArray();
+                for (FileReport file : files.values()) {
+                    file.write(json, isApplied);
+                }
+                json.writeEndArray();
+            }));
+        } else {
+            printProblems(console);
+            environment.out().print(isApplied ? summary() : "no statement was applied\n");
+        }
+        return isSound() ? ExitCode.OK : ExitCode.BAD_SCENARIO;
+    }
+
+    private void apply(Scenario scenario, Optional<String> database) {
+        String virtualCluster =
+                scenario.clusters().getFirst().virtualClusters().getFirst().name();
+        List<SetUpSpec> specs = files.values().stream()
+                .filter(file -> !file.statements().isEmpty())
+                .map(file -> new SetUpSpec(virtualCluster, database, file.statements()))
+                .toList();
+        MigrationCheck.run(scenario, specs, new Progress());
+    }
+
+    private boolean isSound() {
+        return files.values().stream().allMatch(file -> file.problems().isEmpty());
+    }
+
+    private void printProblems(ConsoleFlags console) {
+        Problems problems = new Problems(environment, console);
+        files.values().forEach(file -> problems.add(file.problems(), Path.of(file.name()), true));
+        problems.print();
+    }
+
+    private String summary() {
+        int refused =
+                files.values().stream().mapToInt(file -> file.problems().size()).sum();
+        return (refused == 0 ? "ok: " : "refused: " + refused + " of ")
+                + count(statementCount(), "statement") + " in " + count(files.size(), "file")
+                + "\n";
+    }
+
+    private int statementCount() {
+        return files.values().stream()
+                .mapToInt(file -> file.statements().size())
+                .sum();
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    private final class Progress implements SqlSetUp.Observer {
+        private long printedAtNanos = environment.nanos().getAsLong();
+        private int started;
+
+        @Override
+        public void starting(SqlStatement statement) {
+            started++;
+            long nowNanos = environment.nanos().getAsLong();
+            if (nowNanos - printedAtNanos >= PROGRESS_NANOS) {
+                printedAtNanos = nowNanos;
+                environment.tell("statement " + started + " of " + statementCount() + ", "
+                        + Visible.line(statement.place()));
+            }
+        }
+
+        @Override
+        public void refused(SqlStatement statement, SqlError error) {
+            Objects.requireNonNull(files.get(statement.file().name()))
+                    .refused(SqlLint.refusal(statement, error), error.code());
+        }
+    }
+}

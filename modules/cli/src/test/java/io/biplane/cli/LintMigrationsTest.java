@@ -1,0 +1,116 @@
+package io.biplane.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.scenario.script.MigrationFiles;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+class LintMigrationsTest {
+    @TempDir
+    Path folder;
+
+    private final Session session = new Session();
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    @Test
+    void aFolderLoadsInFlywaysOrder() throws IOException {
+        write("V1_1__a.sql", "\uFEFF-- first\r\nCREATE TABLE a (k INT PRIMARY KEY);\r\n");
+        write("V1_2__b.sql", "ALTER TABLE shop.public.a RENAME TO b");
+        write("V1_10__c.sql", "ALTER TABLE b RENAME TO c");
+        write("R__view.sql", "CREATE VIEW v AS SELECT k FROM c");
+        write("U1_1__a.sql", "nonsense");
+        write("1.down.sql", "nonsense");
+        AtomicLong clock = new AtomicLong();
+        session.with(() -> clock.addAndGet(1_000_000_000L));
+
+        assertThat(session.run("lint", "--database", "shop", folder.toString()))
+                .as(session.err())
+                .isZero();
+        assertThat(session.out()).isEqualTo("ok: 4 statements in 4 files\n");
+        assertThat(session.err()).containsPattern("statement \\d of 4, .*sql:1");
+    }
+
+    @Test
+    void everyRefusalIsListedAndNoneFollowsFromAnAbortedTransaction() throws IOException {
+        Path file = write("1.sql", """
+                CREATE TABLE p (k INT PRIMARY KEY);
+                CREATE TABLE c (p INT REFERENCES p);
+                BEGIN;
+                INSERT INTO p VALUES (1);
+                SELECT k
+                  FROM nowhere;
+                INSERT INTO c VALUES (1);
+                INSERT INTO p VALUES (1);
+                COMMIT;
+                CREATE TRIGGER g BEFORE INSERT ON p FOR EACH ROW EXECUTE FUNCTION f();
+                """);
+
+        assertThat(session.run("lint", file.toString())).isEqualTo(4);
+        assertThat(session.err().lines().filter(line -> line.startsWith(file.toString())))
+                .map(line -> line.replaceAll(".*sql:(\\d+):.* with (\\w{5}):.*", "$1 $2"))
+                .containsExactly("6 42P01", "8 23505", "10 0A000");
+        assertThat(session.out()).isEqualTo("refused: 3 of 9 statements in 1 file\n");
+    }
+
+    @Test
+    void jsonHasTheCodeAndThePlace() throws IOException {
+        Path file = write("schema.sql", "SELECT 1;\r\nSELECT * FROM nowhere;");
+
+        assertThat(session.run("lint", "--format", "json", file.toString())).isEqualTo(4);
+        assertThat(session.out().replaceAll("\\s", ""))
+                .contains("\"code\":\"42P01\",\"column\":15,\"line\":2", "\"statements\":2");
+    }
+
+    @Test
+    void nothingIsAppliedIfAFileCannotBeSplit() throws IOException {
+        write("1.sql", "SELECT 'open");
+        Files.write(folder.resolve("2.sql"), new byte[] {'-', '-', (byte) 0xE9, '\n'});
+
+        assertThat(session.run("lint", folder.toString())).isEqualTo(4);
+        assertThat(session.err()).contains("1.sql:1:8: this quote is not closed", "as UTF-8");
+        assertThat(session.out()).isEqualTo("no statement was applied\n");
+    }
+
+    @Test
+    void pathsWithoutMigrationsAreWrongUsage() throws IOException {
+        String scenario = write("a.yaml", "").toString();
+        assertThat(session.run("lint", folder.toString())).isEqualTo(2);
+        assertThat(session.run("lint", write("1.down.sql", "").toString())).isEqualTo(2);
+        assertThat(session.run("lint", write("a.sql", "").toString(), scenario)).isEqualTo(2);
+        assertThat(session.run("lint", folder.resolve("b.sql").toString())).isEqualTo(2);
+    }
+
+    @Test
+    void argumentsKeepTheirOrderExceptAmongAdjacentMigrations() throws IOException {
+        for (String name : List.of("a/V1__x.sql", "a/V10__x.sql", "a/R__x.sql", "b/V2__x.sql")) {
+            write(name, "");
+        }
+        List<Path> given = Stream.of("z.sql", "a", "b", "10.up.sql", "2.down.sql", "2.up.sql")
+                .map(folder::resolve)
+                .toList();
+
+        assertThat(MigrationFiles.named(given))
+                .map(path -> path.getFileName().toString())
+                .containsExactly(
+                        "z.sql",
+                        "V1__x.sql",
+                        "V2__x.sql",
+                        "V10__x.sql",
+                        "R__x.sql",
+                        "2.up.sql",
+                        "10.up.sql");
+    }
+}
