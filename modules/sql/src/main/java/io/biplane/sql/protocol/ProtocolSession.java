@@ -5,6 +5,7 @@ import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.session.SqlSession;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sql.variable.SessionVariables;
 
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +41,8 @@ public final class ProtocolSession {
             }
             case SessionCall.Fail fail -> session.fail(fail.error());
             case SessionCall.Batch batch when batch == SessionCall.Batch.END -> session.endBatch();
+            case SessionCall.Batch batch
+            when batch == SessionCall.Batch.RESTART -> session.restartBatch();
             case SessionCall.Batch batch -> {
                 session.beginBatch(batch == SessionCall.Batch.BEGIN);
                 yield nothing();
@@ -86,6 +89,7 @@ public final class ProtocolSession {
                         reported,
                         notices(),
                         session.style(),
-                        session.reservedNames()));
+                        session.reservedNames(),
+                        session.variable(SessionVariables.MULTIPLE_PORTALS).equals("on")));
     }
 }

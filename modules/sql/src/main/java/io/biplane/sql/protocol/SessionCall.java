@@ -101,6 +101,8 @@ public sealed interface SessionCall {
         BEGIN,
         /** In place of BEGIN: each is a transaction of its own, but a drain waits for all. */
         BEGIN_APART,
+        /** After a conflict; see {@link io.biplane.sql.session.SqlSession#restartBatch}. */
+        RESTART,
         /** Commits what is open; fails as COMMIT does. */
         END
     }

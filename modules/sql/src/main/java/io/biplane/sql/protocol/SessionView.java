@@ -19,13 +19,15 @@ import java.util.TreeMap;
  * @param notices since the last time, in order
  * @param style how values are written and read as text
  * @param reservedNames what {@link SessionCall.Reserve} has taken and nothing has given back
+ * @param allowsActivePortals whether statements may run while a portal is suspended
  */
 public record SessionView(
         SessionState state,
         SortedMap<String, String> reported,
         List<Notice> notices,
         TextStyle style,
-        List<String> reservedNames) {
+        List<String> reservedNames,
+        boolean allowsActivePortals) {
     /**
      * A variable under the name that clients are told. Source: PostgreSQL 15 manual §55.2.7;
      * {@code crdb_version} is CockroachDB's.

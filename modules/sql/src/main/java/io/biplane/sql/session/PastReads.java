@@ -101,9 +101,23 @@ final class PastReads {
         if (select.body() instanceof Query.Block block && block.asOf().isPresent()) {
             return ownTime(block.asOf().get());
         }
-        return transaction.past().isPresent()
-                ? Optional.empty()
-                : server.environment().readerTime();
+        if (transaction.past().isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Timestamp> readerTime = server.environment().readerTime();
+        return readerTime.isEmpty()
+                        && view.sessionVariables().usesFollowerReads()
+                        && (transaction.open().isEmpty()
+                                || transaction.isOfBatch() && !transaction.hasRunStatements())
+                ? Optional.of(followerReadTime())
+                : readerTime;
+    }
+
+    /** What {@code follower_read_timestamp()} returns in the running statement. */
+    Timestamp followerReadTime() {
+        return Timestamp.of(
+                (view.statementStartMicros() - server.environment().followerReadLagMicros())
+                        * 1_000);
     }
 
     Optional<Timestamp> ownTime(Expr clause) {

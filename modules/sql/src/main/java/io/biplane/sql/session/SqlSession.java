@@ -1,16 +1,19 @@
 package io.biplane.sql.session;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.ast.TableChange;
+import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -43,6 +46,9 @@ public final class SqlSession {
     public static final SqlError CANCELED =
             SqlError.of(SqlState.QUERY_CANCELED, "query execution canceled");
 
+    /** The tag of {@link #restartBatch} if the transaction can be run again. */
+    public static final String RESTARTED = "ROLLBACK";
+
     /** What is answered when the session has ended. */
     public static final SqlError CLOSED =
             SqlError.of(SqlState.CONNECTION_EXCEPTION, "the session is closed");
@@ -52,6 +58,9 @@ public final class SqlSession {
      * logic".
      */
     private static final int INJECTED_RESTARTS = 3;
+
+    /** From this release on, {@code autocommit_before_ddl} is on by default. */
+    private static final ClusterVersion AUTOCOMMITS_DDL = new ClusterVersion(25, 1);
 
     private final TenantSql server;
     private final SessionVariables variables;
@@ -67,7 +76,14 @@ public final class SqlSession {
     private final SessionEvents events;
     private final List<Notice> notices = new ArrayList<>();
     private boolean isBusy;
+    private final TransactionDeadline deadline;
     private Batch batch = Batch.NONE;
+
+    /** Whether the latest transaction has left nothing that its rollback does not undo. */
+    private boolean isRepeatable;
+
+    /** How often transactions of this batch have been run again. */
+    private int batchRetries;
 
     /** What the client has said of the statements that follow. */
     private enum Batch {
@@ -92,6 +108,10 @@ public final class SqlSession {
         if (server.environment().readerTime().isPresent()) {
             variables.forbidWrites();
         }
+        if (!server.environment().release().isAtLeast(AUTOCOMMITS_DDL)) {
+            variables.keepDdlInTransactions();
+        }
+        this.deadline = new TransactionDeadline(transaction, variables, server.environment());
         variables.nodeId(server.environment().nodeId());
         this.controlPlane = ports.controlPlane();
         this.authorizer = new Authorizer(user, controlPlane, view::path, bounds);
@@ -266,6 +286,24 @@ public final class SqlSession {
      */
     public void beginBatch(boolean isAtomic) {
         batch = isAtomic ? Batch.JOINED : Batch.APART;
+        batchRetries = 0;
+    }
+
+    /**
+     * Rolls back a batch's transaction that has met a conflict, so that the protocol can run its
+     * statements again. The tag is {@link #RESTARTED}, or empty if that is not allowed.
+     */
+    public Promise<StatementResult> restartBatch() {
+        WorkCounters work = new WorkCounters();
+        return start(work, () -> {
+            if (!isRepeatable
+                    || batchRetries >= variables.number(SessionVariables.AUTOMATIC_RETRIES)) {
+                return Promise.ready(StatementResult.done("", work));
+            }
+            batchRetries++;
+            batch = Batch.JOINED;
+            return runner.rollback(work);
+        });
     }
 
     /** Commits the batch's transaction, if one is open; fails as COMMIT does. */
@@ -363,7 +401,7 @@ public final class SqlSession {
 
     /** How long a statement may run, 0 for ever. The caller keeps the time. */
     public long statementTimeoutMillis() {
-        return variables.statementTimeoutMillis();
+        return deadline.statementMillis();
     }
 
     /**
@@ -389,12 +427,13 @@ public final class SqlSession {
         notices.clear();
         view.beginStatement();
         settings.statementBegins();
+        deadline.statementBegins(view.statementStartMicros());
         bounds.begin(
                 variables.workmemBytes(), TimeUnit.MILLISECONDS.toNanos(statementTimeoutMillis()));
         return Promise.of(start::run)
                 .recover(SqlError.class, error -> {
                     transaction.statementFailed();
-                    return Promise.ready(StatementResult.failed(error, work));
+                    return Promise.ready(StatementResult.failed(deadline.explain(error), work));
                 })
                 .then(result -> {
                     isBusy = false;
@@ -437,6 +476,9 @@ public final class SqlSession {
             server.statistics().ran(current.parsed().fingerprint());
         }
         checkUsable(current);
+        checkDeadline(statement);
+        isRepeatable = (isRepeatable || transaction.state() == SessionState.IDLE)
+                && isUndoneByRollback(statement);
         return switch (statement) {
             // First, because each failed test for an interface below costs a search.
             case Statement.Plannable _ -> {
@@ -448,6 +490,15 @@ public final class SqlSession {
             case Statement.Begin _ -> {
                 injectRetryError();
                 yield events.after(statement, runner.run(current, parameters, work));
+            }
+            case Statement.Savepoint savepoint
+            when isLeftByAutocommit(savepoint) -> {
+                warnOfNoTransaction();
+                yield Promise.ready(StatementResult.done(
+                        savepoint.action() == Statement.SavepointAction.CREATE
+                                ? "SAVEPOINT"
+                                : "RELEASE",
+                        work));
             }
             case Statement.Savepoint savepoint -> savepoints.run(savepoint, work);
             case Statement.Execute execute ->
@@ -479,12 +530,11 @@ public final class SqlSession {
                 yield events.after(statement, runner.control(control, work))
                         .then(done -> controlPlane.notice(control).ifPresent(notices::add));
             }
-            case TableChange change -> {
+            case Statement.Schema change
+            when isDdl(change) -> {
                 injectRetryError();
-                transaction.endIfUntouched();
                 yield commitBefore(change, work)
-                        .andThen(() ->
-                                events.after(statement, runner.run(current, parameters, work)));
+                        .flatMap(isAlone -> logged(current, isAlone, parameters, work));
             }
             case JobStatement _, StatusStatement.AlterNodes _ ->
                 logged(current, true, parameters, work);
@@ -528,13 +578,23 @@ public final class SqlSession {
                 : Promise.ready(settings.set(statement, work));
     }
 
+    /** A schema change may have ended the transaction in which the client believes itself. */
+    private boolean isLeftByAutocommit(Statement.Savepoint savepoint) {
+        return (transaction.state() == SessionState.IDLE || transaction.isOfBatch())
+                && savepoint.action() != Statement.SavepointAction.ROLL_BACK
+                && variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL);
+    }
+
+    private void warnOfNoTransaction() {
+        notices.add(new Notice(
+                Notice.Severity.WARNING,
+                SqlError.of(
+                        SqlState.NO_ACTIVE_TRANSACTION, "there is no transaction in progress")));
+    }
+
     private Promise<StatementResult> endTransaction(Statement statement, WorkCounters work) {
         if (transaction.state() == SessionState.IDLE || transaction.isOfBatch()) {
-            notices.add(new Notice(
-                    Notice.Severity.WARNING,
-                    SqlError.of(
-                            SqlState.NO_ACTIVE_TRANSACTION,
-                            "there is no transaction in progress")));
+            warnOfNoTransaction();
         }
         return statement instanceof Statement.Commit ? commit(work) : runner.rollback(work);
     }
@@ -572,16 +632,62 @@ public final class SqlSession {
         };
     }
 
-    /**
-     * Ends the open transaction unless it has created the table. The COMMIT that follows only
-     * warns. Source: CockroachDB "autocommit_before_ddl".
-     */
-    private Promise<?> commitBefore(TableChange change, WorkCounters work) {
-        if (!runner.needsOwnTransaction(change)) {
-            return Promise.done();
+    private void checkDeadline(Statement statement) {
+        if (statement instanceof Statement.Rollback) {
+            return;
         }
-        if (!variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL)) {
-            throw Unsupported.CHANGE_IN_TRANSACTION.at(0, change.tag()).toException();
+        try {
+            deadline.check();
+        } catch (SqlException late) {
+            if (statement instanceof Statement.Commit) {
+                transaction.rollback();
+            }
+            throw late;
+        }
+    }
+
+    private static boolean isUndoneByRollback(Statement statement) {
+        return switch (statement) {
+            case Statement.Plannable _,
+                    Statement.Begin _,
+                    Statement.Commit _,
+                    Statement.Savepoint _,
+                    Statement.Setting _,
+                    Statement.ShowVariable _,
+                    Statement.Execute _,
+                    Statement.Explain _,
+                    Statement.Schema _ -> true;
+            case Statement _ -> false;
+        };
+    }
+
+    private static boolean isDdl(Statement.Schema statement) {
+        return SchemaStatements.isChange(statement) && !(statement instanceof PrivilegeStatement);
+    }
+
+    /**
+     * Commits the open transaction if the schema change must run alone, and returns whether it
+     * must. The COMMIT that follows only warns. A change of an existing table never joins a
+     * transaction, also not in releases where it would. Source: CockroachDB
+     * "autocommit_before_ddl".
+     */
+    private Promise<Boolean> commitBefore(Statement.Schema change, WorkCounters work) {
+        boolean isAutomatic = variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL);
+        if (!isAutomatic && !(change instanceof TableChange)) {
+            return Promise.ready(false);
+        }
+        transaction.endIfUntouched();
+        if (transaction.open().filter(open -> !open.isReadOnly()).isEmpty()) {
+            isRepeatable = false;
+            return Promise.ready(true);
+        }
+        if (!isAutomatic && change instanceof TableChange existing) {
+            if (!runner.needsOwnTransaction(existing)) {
+                return Promise.ready(false);
+            }
+            if (variables.forbidsAutocommit()) {
+                throw Unsupported.CHANGE_IN_TRANSACTION.at(0, existing.tag()).toException();
+            }
         }
         notices.add(
                 new Notice(
@@ -589,7 +695,12 @@ public final class SqlSession {
                         SqlError.of(
                                 SqlState.SUCCESSFUL_COMPLETION,
                                 "auto-committing transaction before processing DDL due to autocommit_before_ddl setting")));
-        return commit(work).then(settings::statementEnded);
+        return commit(work).map(committed -> {
+            settings.statementEnded(committed);
+            view.cursors().transactionEnded(true);
+            isRepeatable = false;
+            return true;
+        });
     }
 
     private void injectRetryError() {
@@ -597,6 +708,7 @@ public final class SqlSession {
                 && !transaction.isOfBatch()
                 && transaction.restartCount() < INJECTED_RESTARTS
                 && variables.isOn(SessionVariables.INJECT_RETRY_ERRORS)) {
+            isRepeatable = false;
             throw TransactionScope.restart("injected by `" + SessionVariables.INJECT_RETRY_ERRORS
                             + "` session variable")
                     .toException();

@@ -99,6 +99,10 @@ final class StatementRunner {
             return readAt(readerTime.get(), work).flatMap(moved -> run(prepared, parameters, work));
         }
         Statement statement = prepared.parsed().statement();
+        if (variables.usesFollowerReads() && hasUnusedReadOnlyTransaction()) {
+            return readAt(past.followerReadTime(), work)
+                    .flatMap(moved -> run(prepared, parameters, work));
+        }
         return switch (statement) {
             case Statement.Select select
             when !prepared.parsed().shown().isEmpty() ->
@@ -166,6 +170,15 @@ final class StatementRunner {
             case Statement.Session _, ControlStatement _ ->
                 throw new InvariantViolation("the session itself runs " + statement);
         };
+    }
+
+    private boolean hasUnusedReadOnlyTransaction() {
+        return transaction
+                        .open()
+                        .filter(open -> open.isReadOnly() && !open.isOfBatch())
+                        .isPresent()
+                && transaction.past().isEmpty()
+                && !transaction.hasRunStatements();
     }
 
     /** The plan of a statement that is not run, by the descriptors of the time that it reads. */

@@ -44,7 +44,10 @@ public final class SessionVariables {
     /** Whether statements in explicit transactions fail with 40001, to test a client's retries. */
     public static final String INJECT_RETRY_ERRORS = "inject_retry_errors_enabled";
 
-    /** Whether a change of an existing table first commits the open transaction. */
+    /** Whether another statement may run while a portal is suspended. */
+    public static final String MULTIPLE_PORTALS = "multiple_active_portals_enabled";
+
+    /** Whether a schema change first commits the open transaction. */
     public static final String AUTOCOMMIT_BEFORE_DDL = "autocommit_before_ddl";
 
     /** The name of the current database. */
@@ -59,6 +62,8 @@ public final class SessionVariables {
             String searchPath,
             Distribution.Mode distributionMode,
             boolean isReadOnly,
+            boolean usesFollowerReads,
+            long transactionTimeoutMillis,
             long workmemBytes,
             long statementTimeoutMillis,
             long lockTimeoutMillis,
@@ -80,6 +85,7 @@ public final class SessionVariables {
     private TreeMap<String, String> values = new TreeMap<>();
     private Used used;
     private boolean areWritesForbidden;
+    private boolean isAutocommitChosen;
     /** Present in a transaction that has set something. */
     private Optional<Outcomes> outcomes = Optional.empty();
 
@@ -115,6 +121,7 @@ public final class SessionVariables {
                 "default_transaction_isolation|serializable|ISOLATION",
                 "default_transaction_priority|normal|WORD|low,normal,high",
                 "default_transaction_read_only|off|BOOLEAN",
+                "default_transaction_use_follower_reads|off|BOOLEAN",
                 "distsql|auto|WORD|off,auto,on,always",
                 "distsql_workmem|64 MiB|SIZE",
                 "escape_string_warning|on|BOOLEAN",
@@ -128,6 +135,7 @@ public final class SessionVariables {
                 "lock_timeout|0|DURATION",
                 "max_identifier_length|63|READ_ONLY",
                 "max_index_keys|32|READ_ONLY",
+                "multiple_active_portals_enabled|off|BOOLEAN",
                 "node_id||READ_ONLY",
                 "password_encryption|scram-sha-256|WORD|scram-sha-256",
                 "row_security|off|BOOLEAN",
@@ -145,6 +153,7 @@ public final class SessionVariables {
                 "transaction_isolation|serializable|ISOLATION",
                 "transaction_priority|normal|WORD|low,normal,high",
                 "transaction_read_only|off|BOOLEAN",
+                "transaction_timeout|0|DURATION",
                 "virtual_cluster_name||READ_ONLY",
                 "xmloption|content|WORD|content,document");
         for (String line : table) {
@@ -172,12 +181,15 @@ public final class SessionVariables {
     private Used used(TextSettings text) {
         Distribution.Mode mode =
                 Distribution.Mode.valueOf(value("distsql").toUpperCase(Locale.ROOT));
+        boolean usesFollowerReads = isOn("default_transaction_use_follower_reads");
         return new Used(
                 value(DATABASE),
                 value("search_path"),
                 // Other instances know how text is written as long as nobody has changed that.
                 text == TextSettings.DEFAULT ? mode : Distribution.Mode.OFF,
-                areWritesForbidden || isOn("default_transaction_read_only"),
+                areWritesForbidden || usesFollowerReads || isOn("default_transaction_read_only"),
+                usesFollowerReads,
+                number("transaction_timeout"),
                 Units.bytes(value("distsql_workmem")).orElseThrow(),
                 number("statement_timeout"),
                 number("lock_timeout"),
@@ -227,6 +239,27 @@ public final class SessionVariables {
     /** How long a statement may run, 0 for ever. */
     public long statementTimeoutMillis() {
         return used.statementTimeoutMillis();
+    }
+
+    /** How long an explicit transaction may run, 0 for ever. */
+    public long transactionTimeoutMillis() {
+        return used.transactionTimeoutMillis();
+    }
+
+    /** Whether transactions that name no time read at {@code follower_read_timestamp()}. */
+    public boolean usesFollowerReads() {
+        return used.usesFollowerReads();
+    }
+
+    /** Gives {@link #AUTOCOMMIT_BEFORE_DDL} the default of releases before 25.1. */
+    public void keepDdlInTransactions() {
+        values.put(AUTOCOMMIT_BEFORE_DDL, "off");
+        defaults.put(AUTOCOMMIT_BEFORE_DDL, "off");
+    }
+
+    /** Whether the client, and not the release, has turned {@link #AUTOCOMMIT_BEFORE_DDL} off. */
+    public boolean forbidsAutocommit() {
+        return isAutocommitChosen && !isOn(AUTOCOMMIT_BEFORE_DDL);
     }
 
     /** How long each wait for a lock may take, 0 for ever. */
@@ -300,7 +333,9 @@ public final class SessionVariables {
     }
 
     public void reset(Name name, Scope scope) {
+        boolean wasChosen = isAutocommitChosen;
         set(name, defaults.getOrDefault(key(name), variable(name).initialValue()), scope);
+        isAutocommitChosen = wasChosen;
     }
 
     /** Everything that can be set is as it was in the beginning. */
@@ -326,6 +361,7 @@ public final class SessionVariables {
             outcomes.orElseThrow().after().put(key(name), kept);
         }
         values.put(key(name), kept);
+        isAutocommitChosen |= key(name).equals(AUTOCOMMIT_BEFORE_DDL);
         used = used(text());
     }
 

@@ -4,6 +4,7 @@ import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;
@@ -22,10 +23,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** A session and what its client was told of it. */
 final class ClientSession {
+    private static final Pattern TRANSACTION_END =
+            Pattern.compile("\\s*(commit|end|rollback|abort)\\b", Pattern.CASE_INSENSITIVE);
+
     private final Conversation.Streams streams;
     private final SessionPort port;
     /** They live as long as their transaction. */
@@ -37,6 +43,9 @@ final class ClientSession {
     /** Prepared texts of which the session has the name at most: a COPY, or no statement at all. */
     private final TreeMap<String, Optional<CopyStatement>> own = new TreeMap<>();
 
+    private final BatchRetry retry;
+    private boolean allowsActivePortals;
+
     private SortedMap<String, String> reported = Collections.emptySortedMap();
     private SessionState state = SessionState.IDLE;
     private TextStyle style = TextStyle.DEFAULT;
@@ -44,6 +53,7 @@ final class ClientSession {
     private ClientSession(Conversation.Streams streams, SessionPort port) {
         this.streams = streams;
         this.port = port;
+        this.retry = new BatchRetry(this, streams.output());
     }
 
     /** Sets what the client begins with and tells it what holds. */
@@ -78,6 +88,39 @@ final class ClientSession {
 
     TreeMap<String, Optional<CopyStatement>> own() {
         return own;
+    }
+
+    BatchRetry retry() {
+        return retry;
+    }
+
+    /**
+     * Tells the client every reported variable with the next reply, since a report was withdrawn.
+     */
+    void reportAgain() {
+        reported = Collections.emptySortedMap();
+    }
+
+    /**
+     * Fails with 0A000 if a statement may not run because a portal is suspended, which ends that
+     * portal. Source: CockroachDB "PostgreSQL Compatibility", multiple active portals.
+     */
+    void checkNoActivePortal(String sql) {
+        if (portals.isEmpty() || state == SessionState.ABORTED) {
+            return;
+        }
+        Predicate<Portal> isInTheWay =
+                portal -> portal.isSuspended() && !(allowsActivePortals && portal.isQuery());
+        if (portals.values().stream().anyMatch(isInTheWay)
+                && !TRANSACTION_END.matcher(sql).lookingAt()) {
+            portals.values().removeIf(isInTheWay);
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "unimplemented: multiple active portals is in preview, please set session variable multiple_active_portals_enabled to true to enable them")
+                    .hint(
+                            "Read the open result to its end or close it first. Only a SELECT can stay open.")
+                    .toException();
+        }
     }
 
     SessionState state() {
@@ -127,6 +170,7 @@ final class ClientSession {
         }
         state = view.state();
         style = view.style();
+        allowsActivePortals = view.allowsActivePortals();
         for (Notice notice : view.notices()) {
             output().report(ServerStream.Severity.valueOf(notice.severity().name()), notice.what());
         }
@@ -151,6 +195,11 @@ final class ClientSession {
                 output(), rows.iterator(), row -> encoder.writeRow(output(), row, style), after));
     }
 
+    /** Writes a few rows at once. */
+    void write(RowEncoder encoder, List<Row> rows) {
+        rows.forEach(row -> encoder.writeRow(output(), row, style));
+    }
+
     /** Tells of an error, after which the session goes on. */
     void error(SqlError error) {
         output().report(ServerStream.Severity.ERROR, error);
@@ -158,6 +207,7 @@ final class ClientSession {
 
     /** Says that the client may go on, and whether a transaction is open. */
     void ready() {
+        output().release();
         if (state == SessionState.IDLE) {
             portals.clear();
         }

@@ -74,7 +74,10 @@ final class ExtendedQuery implements CopyTransfer.Owner {
             case FrontendMessage.Execute execute -> execute(execute);
             case FrontendMessage.Close close -> close(close);
             case FrontendMessage.Sync _ -> sync();
-            case FrontendMessage.Flush _ -> goOn();
+            case FrontendMessage.Flush _ -> {
+                session.output().release();
+                yield goOn();
+            }
         };
     }
 
@@ -143,6 +146,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
         }
         List<SqlType> declared = ParameterDecoder.types(parse.parameterOids());
         return call(new SessionCall.Prepare(parse.name(), parse.sql(), declared), reply -> {
+            session.retry().onParsed(parse.name());
             session.output().signal('1');
             return goOn();
         });
@@ -241,8 +245,11 @@ final class ExtendedQuery implements CopyTransfer.Owner {
                         "portal \"" + execute.portal() + "\" cannot be run");
             }
             refuseIfAborted();
+            session.output().release();
             return send(portal, execute.rowsMax());
         }
+        session.checkNoActivePortal(
+                portal.copy().isPresent() ? "COPY" : portal.statement().sql());
         boolean isAlone = isInBatch
                 || session.state() != SessionState.IDLE
                 || session.input().beginsWithSync();
@@ -269,14 +276,37 @@ final class ExtendedQuery implements CopyTransfer.Owner {
         if (portal.copy().isPresent()) {
             refuseIfAborted();
             portal.onResult(Portal.COPIED);
+            session.output().release();
             return new CopyTransfer(session, portal.copy().get(), this).begin();
         }
         SessionCall call = new SessionCall.RunPrepared(portal.statement(), portal.values());
-        return call(call, reply -> {
-            StatementResult result = reply.result();
+        Promise<StatementResult> ran =
+                isInBatch ? session.retry().run(call) : session.call(call).map(CallReply::result);
+        return ran.flatMap(result -> {
+            if (result.error().isPresent()) {
+                return fail(result.error().get());
+            }
+            if (session.retry().hold(call, result, any -> write(portal, any, rowsMax))) {
+                return goOn();
+            }
             portal.onResult(result);
             return send(portal, rowsMax);
         });
+    }
+
+    private void write(Portal portal, StatementResult result, int rowsMax) {
+        portal.onResult(result);
+        List<Row> rows = portal.take(rowsMax);
+        session.write(portal.encoder(), rows);
+        endRows(portal, rows.size());
+    }
+
+    private void endRows(Portal portal, int count) {
+        if (portal.isAtEnd()) {
+            session.output().commandComplete(portal.tag(count));
+        } else {
+            session.output().signal('s');
+        }
     }
 
     @Override
@@ -288,11 +318,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
     private Promise<Conversation.Phase> send(Portal portal, int rowsMax) {
         List<Row> rows = portal.take(rowsMax);
         return session.send(portal.encoder(), rows, () -> {
-            if (portal.isAtEnd()) {
-                session.output().commandComplete(portal.tag(rows.size()));
-            } else {
-                session.output().signal('s');
-            }
+            endRows(portal, rows.size());
             return goOn();
         });
     }
@@ -316,8 +342,8 @@ final class ExtendedQuery implements CopyTransfer.Owner {
             return ready();
         }
         isInBatch = false;
-        return session.call(SessionCall.Batch.END).flatMap(reply -> {
-            reply.result().error().ifPresent(session::error);
+        return session.retry().run(SessionCall.Batch.END).flatMap(result -> {
+            result.error().ifPresent(session::error);
             return ready();
         });
     }

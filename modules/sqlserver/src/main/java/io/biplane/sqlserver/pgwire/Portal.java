@@ -75,11 +75,22 @@ final class Portal {
 
     void onResult(StatementResult newResult) {
         result = Optional.of(newResult);
+        sent = 0;
     }
 
     /** Whether it gives rows, and so may be executed again. */
     boolean hasRows() {
         return !encoder.columns().isEmpty();
+    }
+
+    /** Whether it has run and still has rows. */
+    boolean isSuspended() {
+        return hasRun() && !isAtEnd();
+    }
+
+    /** Whether what it has run is a SELECT. */
+    boolean isQuery() {
+        return result.orElseThrow().commandTag().startsWith("SELECT ");
     }
 
     /** Whether all rows have been handed out. */

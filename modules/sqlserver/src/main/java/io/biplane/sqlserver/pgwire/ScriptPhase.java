@@ -24,6 +24,7 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
     private final Conversation.Phase after;
 
     private boolean isCanceled;
+    private String lastTag = "";
 
     /**
      * @param isInBatch whether the statements join a transaction of an extended query, and end it
@@ -64,15 +65,40 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
         SqlScript.Piece statement = left.remove();
         Optional<CopyStatement> copy;
         try {
+            session.checkNoActivePortal(statement.text());
             copy = copy(statement);
         } catch (SqlException failure) {
             return Optional.of(refuse(failure.error().behind(statement.offset())));
         }
         if (copy.isPresent()) {
+            session.output().release();
             return Optional.of(new CopyTransfer(session, copy.get(), this).begin());
         }
-        return Optional.of(session.call(new SessionCall.Run(statement))
-                .flatMap(reply -> onResult(reply.result())));
+        SessionCall call = new SessionCall.Run(statement);
+        if (!isBatch) {
+            return Optional.of(session.call(call).flatMap(reply -> onResult(reply.result())));
+        }
+        boolean isLast = left.isEmpty();
+        return Optional.of(session.retry().run(call).flatMap(result -> {
+            if (result.isSuccess()
+                    && session.retry().hold(call, result, any -> write(any, isLast))) {
+                return isLast ? endBatch() : Promise.ready(this);
+            }
+            return onResult(result);
+        }));
+    }
+
+    private void write(StatementResult result, boolean isLast) {
+        if (!result.columns().isEmpty()) {
+            RowEncoder encoder = RowEncoder.text(result.columns());
+            encoder.writeDescription(session.output());
+            session.write(encoder, result.rows());
+        }
+        if (isLast) {
+            lastTag = result.commandTag();
+        } else {
+            session.output().commandComplete(result.commandTag());
+        }
     }
 
     private Promise<Conversation.Phase> refuse(SqlError error) {
@@ -116,13 +142,18 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
         if (!isBatch) {
             return end(tag);
         }
-        return session.call(SessionCall.Batch.END).flatMap(ended -> {
-            if (ended.result().error().isPresent()) {
-                session.error(ended.result().error().get());
+        lastTag = tag;
+        return endBatch();
+    }
+
+    private Promise<Conversation.Phase> endBatch() {
+        return session.retry().run(SessionCall.Batch.END).flatMap(ended -> {
+            if (ended.error().isPresent()) {
+                session.error(ended.error().get());
                 session.ready();
                 return Promise.ready(after);
             }
-            return end(tag);
+            return end(lastTag);
         });
     }
 

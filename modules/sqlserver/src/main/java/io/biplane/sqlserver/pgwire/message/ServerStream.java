@@ -14,6 +14,12 @@ public final class ServerStream {
     /** More than this waits only if one message is longer. Our choice: as much as the window. */
     private static final int FULL_BYTES = 64 << 10;
 
+    /** Source: CockroachDB "Transactions", automatic retries. */
+    private static final int HELD_BYTES_MAX = 16 << 10;
+
+    /** Where the bytes begin that are held back; negative if none are. */
+    private int heldAt = -1;
+
     private ByteBuffer bytes = ByteBuffer.allocate(512);
     /** Where the message that is being written has its length. */
     private int lengthAt;
@@ -33,16 +39,46 @@ public final class ServerStream {
     }
 
     public boolean isEmpty() {
-        return bytes.position() == 0;
+        return sendable() == 0;
+    }
+
+    private int sendable() {
+        return isHolding() ? heldAt : bytes.position();
+    }
+
+    /** Holds back what follows, until {@link #release}, an error, or 16 KiB of it. */
+    public void hold() {
+        heldAt = bytes.position();
+    }
+
+    public boolean isHolding() {
+        return heldAt >= 0;
+    }
+
+    public void release() {
+        heldAt = -1;
+    }
+
+    /** How many bytes are held back. */
+    public int heldCount() {
+        return bytes.position() - heldAt;
+    }
+
+    /** Removes and returns the bytes that are held back; those that follow are held too. */
+    public byte[] withdraw() {
+        byte[] held = Arrays.copyOfRange(bytes.array(), heldAt, bytes.position());
+        bytes.position(heldAt);
+        return held;
     }
 
     /** Takes out the first bytes, at most {@code countMax}. */
     public byte[] take(int countMax) {
-        int count = Math.min(countMax, bytes.position());
+        int count = Math.min(countMax, sendable());
         byte[] taken = Arrays.copyOf(bytes.array(), count);
         bytes.flip().position(count);
         bytes.compact();
-        if (isEmpty() && bytes.capacity() > 4 * FULL_BYTES) {
+        heldAt -= isHolding() ? count : 0;
+        if (bytes.position() == 0 && bytes.capacity() > 4 * FULL_BYTES) {
             bytes = ByteBuffer.allocate(512);
         }
         return taken;
@@ -64,6 +100,9 @@ public final class ServerStream {
 
     public void end() {
         bytes.putInt(lengthAt, bytes.position() - lengthAt);
+        if (isHolding() && heldCount() > HELD_BYTES_MAX) {
+            release();
+        }
     }
 
     public ServerStream u8(int value) {
@@ -131,6 +170,9 @@ public final class ServerStream {
                         ? "RevalidateCachedQuery"
                         : "");
         u8(0).end();
+        if (isError) {
+            release();
+        }
     }
 
     private void field(char name, String value) {
