@@ -5,28 +5,37 @@ import io.biplane.junit.logs.QuietLogs;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.event.ApplicationPreparedEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 import java.util.Map;
 
-/**
- * Keeps Spring Boot's banner, its report of conditions and the nodes' logs off the console. It runs
- * after Spring Boot has reset the logging system, which it does for each context.
- */
-final class QuietStart implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
+/** Keeps off the console what would be printed again by each run of a search. */
+final class QuietStart implements ApplicationListener<SpringApplicationEvent> {
+    private static final String REQUESTS = "spring.test.mockmvc.print";
+    private static final String CONDITIONS = "spring.test.print-condition-evaluation-report";
+
     @Override
-    public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
-        if (Turns.current() != null) {
+    public void onApplicationEvent(SpringApplicationEvent event) {
+        if (Turns.current() == null) {
+            return;
+        }
+        if (event instanceof ApplicationEnvironmentPreparedEvent) {
             event.getSpringApplication().setBannerMode(Banner.Mode.OFF);
-            // A default, like all that is added last. Each failing run would print hundreds of
-            // lines.
-            event.getEnvironment()
-                    .getPropertySources()
-                    .addLast(new MapPropertySource(
-                            "biplane-defaults",
-                            Map.of("spring.test.print-condition-evaluation-report", false)));
+            // Spring Boot's own listener has just reset the logging system.
             QuietLogs.restore();
+        } else if (event instanceof ApplicationPreparedEvent prepared) {
+            ConfigurableEnvironment environment =
+                    prepared.getApplicationContext().getEnvironment();
+            var sources = environment.getPropertySources();
+            sources.addLast(new MapPropertySource(CONDITIONS, Map.of(CONDITIONS, false)));
+            // @AutoConfigureMockMvc sets this even if the test has not chosen a value.
+            if (environment.getProperty(REQUESTS, "default").equalsIgnoreCase("default")) {
+                sources.addFirst(new MapPropertySource(REQUESTS, Map.of(REQUESTS, "none")));
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ import io.biplane.jdbc.socket.Redirect;
 import io.biplane.junit.sim.Database;
 import io.biplane.junit.sim.Injected;
 
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
@@ -30,8 +31,12 @@ record SimulatedDatabase() implements ContextCustomizer {
         String url = ((Database) Injected.of(Database.class)).url();
         // For data sources that the application configures in other ways than these properties.
         Redirect.allTo(url);
+        // After the other customizers, which add properties too, and before any is read.
+        context.addBeanFactoryPostProcessor(
+                (BeanDefinitionRegistryPostProcessor) _ -> override(context.getEnvironment(), url));
+    }
 
-        ConfigurableEnvironment environment = context.getEnvironment();
+    private static void override(ConfigurableEnvironment environment, String url) {
         Map<String, Object> properties = new TreeMap<>();
         connect(properties, environment, "spring.datasource", "username", url);
         for (String prefix : MIGRATIONS) {
