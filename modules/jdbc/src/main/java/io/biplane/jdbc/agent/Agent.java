@@ -16,6 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * but those of the JDK and the {@link Exclusions}.
  */
 public final class Agent implements ClassFileTransformer {
+    private static final String OWN_FILE = "io/biplane/jdbc/agent/Agent.class";
+
     private static volatile @Nullable Agent installed;
 
     private final List<String> problems = new CopyOnWriteArrayList<>();
@@ -100,7 +102,8 @@ public final class Agent implements ClassFileTransformer {
     private static boolean seesHooks(ClassLoader loader) {
         for (ClassLoader one = loader; one != null; one = one.getParent()) {
             if (one == Agent.class.getClassLoader()) {
-                return true;
+                // A child may hide its parent's classes, as that of Gradle's own libraries does.
+                return one == loader || loader.getResource(OWN_FILE) != null;
             }
         }
         return false;

@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URL;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -242,8 +243,25 @@ class RewrittenCodeTest {
                 .hasMessageContaining("'exlude=com.acme' is not a package");
     }
 
+    @Test
+    void a_class_whose_loader_hides_biplane_is_left_alone() throws IOException {
+        ClassLoader own = Agent.class.getClassLoader();
+        ClassLoader filter = new ClassLoader(own) {
+            @Override
+            public URL getResource(String name) {
+                return name.startsWith("io/biplane/") ? null : super.getResource(name);
+            }
+        };
+        assertThat(transformed("", "sample/Programs", new ClassLoader(own) {})).isNotNull();
+        assertThat(transformed("", "sample/Programs", filter)).isNull();
+    }
+
     private static byte[] transformed(String option, String name) throws IOException {
-        ClassLoader loader = Agent.class.getClassLoader();
+        return transformed(option, name, Agent.class.getClassLoader());
+    }
+
+    private static byte[] transformed(String option, String name, ClassLoader loader)
+            throws IOException {
         try (InputStream in = loader.getResourceAsStream(name + ".class")) {
             return new Agent(option).transform(loader, name, null, null, in.readAllBytes());
         }
