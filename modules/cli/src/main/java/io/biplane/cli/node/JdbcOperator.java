@@ -42,6 +42,7 @@ final class JdbcOperator implements NodeAdmin.Operator, AutoCloseable {
             JdbcOperator operator = new JdbcOperator(server, open(server), output);
             if (!avoided.contains(
                     Integer.valueOf(operator.rows("SHOW node_id").get(0).get(0)))) {
+                operator.rows(NodeAdmin.SET_UP);
                 return operator;
             }
             operator.close();

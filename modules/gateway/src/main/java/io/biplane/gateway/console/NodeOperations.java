@@ -15,6 +15,7 @@ import io.biplane.runner.admin.ResultTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.testbed.cluster.NodeSession;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 
@@ -142,9 +143,16 @@ final class NodeOperations {
 
         private Promise<List<List<String>>> runOnce(String sql) {
             Promise<StatementResult> answered = Promise.pending();
-            if (cluster.runSql("system", sql, answered::complete).isEmpty()) {
+            Optional<NodeSession> session =
+                    cluster.nodeServing("system").map(node -> node.openSession("system"));
+            if (session.isEmpty()) {
                 return Promise.failed(SqlError.of(SqlState.CONNECTION_EXCEPTION, "no node is up"));
             }
+            session.get().run(NodeAdmin.SET_UP, List.of(), _ -> {});
+            session.get().run(sql, List.of(), result -> {
+                session.get().close();
+                answered.complete(result);
+            });
             return answered.flatMap(result -> result.error()
                     .map(Promise::<List<List<String>>>failed)
                     .orElseGet(() -> Promise.ready(ResultTable.cells(result))));

@@ -34,6 +34,9 @@ public final class NodeAdmin {
 
     private final Operator operator;
 
+    /** An operator's session runs this first, because the queries read internal tables. */
+    public static final String SET_UP = "SET allow_unsafe_internals = on";
+
     /** The connection to the system virtual cluster, and the terminal. */
     public interface Operator {
         /** The rows of a statement, as text. */

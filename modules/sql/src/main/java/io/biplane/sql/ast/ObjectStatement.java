@@ -160,10 +160,8 @@ public sealed interface ObjectStatement extends Statement.Schema {
         DATABASE,
         INDEX,
         SCHEMA,
-        SEQUENCE,
         TABLE,
-        TYPE,
-        VIEW
+        TYPE
     }
 
     /** @param from a database */

@@ -37,18 +37,10 @@ public sealed interface Statement
             TableName table,
             Optional<String> alias,
             List<Name> columns,
-            Overriding overriding,
             InsertSource source,
             OnConflict conflict,
             List<Item> returning)
             implements Plannable {}
-
-    /** Whose values of identity columns are ignored. */
-    enum Overriding {
-        NOTHING,
-        SYSTEM,
-        USER
-    }
 
     /**
      * What INSERT does about conflicts.
@@ -359,9 +351,8 @@ public sealed interface Statement
         TEMP
     }
 
-    /** Accepted for the tools that send them; there is nothing for them to do. */
+    /** Accepted for the tools that send it; there is nothing for it to do. */
     enum Maintenance implements Session {
-        VACUUM,
         ANALYZE
     }
 

@@ -41,8 +41,7 @@ public sealed interface TableChange extends Statement.Schema
         }
     }
 
-    record Truncate(List<TableName> tables, boolean restartsIdentity, boolean isCascade)
-            implements TableChange {
+    record Truncate(List<TableName> tables, boolean isCascade) implements TableChange {
         @Override
         public String tag() {
             return "TRUNCATE TABLE";

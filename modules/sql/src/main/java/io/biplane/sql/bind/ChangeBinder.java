@@ -139,12 +139,10 @@ final class ChangeBinder {
                 Expr expr = row.get(i);
                 ColumnDescriptor column = table.column(given.get(i));
                 Scalar value = value(exprs, expr, column);
-                bound.add(
-                        expr instanceof Expr.Default
-                                        || IdentityColumns.takesValue(
-                                                table, column, insert.overriding(), expr.position())
-                                ? value
-                                : defaultValue(column));
+                if (!(expr instanceof Expr.Default)) {
+                    IdentityColumns.checkInsert(table, column, expr.position());
+                }
+                bound.add(value);
             }
             rows.add(row(table, given.subList(0, row.size()), bound));
         }
@@ -236,10 +234,8 @@ final class ChangeBinder {
             Scalar column = new Scalar.Column(i, output.type(), output.name());
             ColumnDescriptor target = table.column(given.get(i));
             int position = insert.table().position();
-            values.add(
-                    IdentityColumns.takesValue(table, target, insert.overriding(), position)
-                            ? coercion.assign(column, target, position)
-                            : defaultValue(target));
+            IdentityColumns.checkInsert(table, target, position);
+            values.add(coercion.assign(column, target, position));
         }
         return new Rel.Project(bound.rel(), row(table, given.subList(0, width), values));
     }

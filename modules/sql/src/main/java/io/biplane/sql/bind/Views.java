@@ -76,6 +76,8 @@ public final class Views {
         TextStyle outer = context.parameters().literals();
         context.parameters()
                 .readLiteralsBy(new TextStyle(definition.literals(), CatalogNames.NONE));
+        boolean wasStored = context.parameters().isOfStoredText();
+        context.parameters().readStoredText(true);
         try {
             return context.names()
                     .within(view, () -> new QueryBinder(context.apart(position)).bind(query))
@@ -84,6 +86,7 @@ public final class Views {
             throw failure.error().at(position).toException();
         } finally {
             context.parameters().readLiteralsBy(outer);
+            context.parameters().readStoredText(wasStored);
         }
     }
 

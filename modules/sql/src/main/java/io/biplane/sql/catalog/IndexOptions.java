@@ -7,9 +7,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param bucketCount 0, or the shards of a hash-sharded index, whose first column is the shard
  * @param isHidden NOT VISIBLE: writes maintain it, and queries do not choose it
+ * @param isExplicit whether CREATE UNIQUE INDEX made it, so that it is dropped without CASCADE
  */
 @NullMarked
-public record IndexOptions(int bucketCount, Method method, boolean isHidden) {
+public record IndexOptions(int bucketCount, Method method, boolean isHidden, boolean isExplicit) {
     public static final IndexOptions PLAIN = new IndexOptions(0, Method.FORWARD, false);
 
     /** Stored by position. Only a forward index has entries. */
@@ -18,6 +19,14 @@ public record IndexOptions(int bucketCount, Method method, boolean isHidden) {
         INVERTED,
         /** Inverted, with {@code gin_trgm_ops}. */
         TRIGRAM
+    }
+
+    public IndexOptions(int bucketCount, Method method, boolean isHidden) {
+        this(bucketCount, method, isHidden, false);
+    }
+
+    public IndexOptions explicit() {
+        return new IndexOptions(bucketCount, method, isHidden, true);
     }
 
     public static IndexOptions sharded(int bucketCount) {
@@ -29,6 +38,6 @@ public record IndexOptions(int bucketCount, Method method, boolean isHidden) {
     }
 
     public IndexOptions withHidden(boolean isNow) {
-        return new IndexOptions(bucketCount, method, isNow);
+        return new IndexOptions(bucketCount, method, isNow, isExplicit);
     }
 }

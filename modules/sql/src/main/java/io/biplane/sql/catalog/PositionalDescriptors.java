@@ -163,7 +163,8 @@ final class PositionalDescriptors {
                     isUnique,
                     predicate,
                     isReadable ? ElementState.PUBLIC : ElementState.WRITE_ONLY,
-                    IndexOptions.PLAIN));
+                    // These formats do not tell a constraint from CREATE UNIQUE INDEX.
+                    isUnique ? IndexOptions.PLAIN.explicit() : IndexOptions.PLAIN));
         }
         return indexes;
     }

@@ -65,7 +65,8 @@ public final class TableFields {
         STATE,
         BUCKETS,
         METHOD,
-        HIDDEN
+        HIDDEN,
+        EXPLICIT
     }
 
     private TableFields() {}
@@ -220,7 +221,8 @@ public final class TableFields {
                         options.method() != IndexOptions.Method.FORWARD,
                         OfIndex.METHOD,
                         to -> to.constant(options.method()))
-                .flag(OfIndex.HIDDEN, options.isHidden());
+                .flag(OfIndex.HIDDEN, options.isHidden())
+                .flag(OfIndex.EXPLICIT, options.isExplicit());
         put(fields, OfIndex.PREDICATE, index.predicateSql());
         fields.write(out);
     }
@@ -242,7 +244,8 @@ public final class TableFields {
                                         OfIndex.METHOD,
                                         in -> in.constant(IndexOptions.Method.values()))
                                 .orElse(IndexOptions.Method.FORWARD),
-                        fields.has(OfIndex.HIDDEN)));
+                        fields.has(OfIndex.HIDDEN),
+                        fields.has(OfIndex.EXPLICIT)));
     }
 
     private static void writeKey(ByteWriter out, List<IndexDescriptor.Column> key) {

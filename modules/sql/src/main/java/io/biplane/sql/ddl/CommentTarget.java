@@ -45,7 +45,7 @@ public record CommentTarget(Securable object, String part) {
                         name.table().equals(Securable.SCHEMA)
                                 ? Comments.PUBLIC_SCHEMA
                                 : Comments.SELF);
-            case TABLE, VIEW, SEQUENCE, TYPE ->
+            case TABLE, TYPE ->
                 in(
                         catalog,
                         NamedObjects.find(

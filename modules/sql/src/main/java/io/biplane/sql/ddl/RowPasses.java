@@ -49,7 +49,6 @@ final class RowPasses {
     private final PendingChange change;
     private final ChangeHost.Progress progress;
     private final Backfill backfill;
-    private final BackfillSequences sequences;
 
     private int chunkRows = CHUNK_ROWS;
     private int conflicts;
@@ -67,8 +66,7 @@ final class RowPasses {
         this.stored = new StoredTable(tenantPrefix, table);
         this.change = table.change().orElseThrow();
         this.progress = progress;
-        this.sequences = new BackfillSequences(host, new CatalogStore(tenantPrefix), table);
-        this.backfill = new Backfill(stored, sequences.eval());
+        this.backfill = new Backfill(stored, new BackfillSequences(host.eval()).eval());
     }
 
     /** Runs the backfill from its last checkpoint. */
@@ -144,8 +142,7 @@ final class RowPasses {
                         chunkRows = Math.max(1, Math.min(chunkRows, page.rows().size()));
                     }
                     return host.work(page.rows().size())
-                            .flatMap(worked -> sequences.reserve(page.rows().size()))
-                            .flatMap(reserved -> backfill.write(page.rows(), transaction))
+                            .flatMap(worked -> backfill.write(page.rows(), transaction))
                             .map(written -> page);
                 });
     }

@@ -1,8 +1,6 @@
 package io.biplane.sql.ddl;
 
-import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
-import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.bind.TableNames;
@@ -83,14 +81,6 @@ final class SequenceStatements {
                     sequence.toBuilder().info(sequence.info().with(definition)).build());
         }
         return change(sequence, state -> options.applyTo(state, definition));
-    }
-
-    /** TRUNCATE … RESTART IDENTITY. */
-    Promise<Unit> restartOwnedBy(TableDescriptor table) {
-        return Async.each(ObjectLinks.ownedBy(edit.catalog(), table), sequence -> {
-            long start = sequence.info().sequence().orElseThrow().start();
-            return change(sequence, state -> state.then(start, false));
-        });
     }
 
     /**

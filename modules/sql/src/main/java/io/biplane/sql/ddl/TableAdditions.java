@@ -160,6 +160,15 @@ final class TableAdditions {
         }
     }
 
+    /** CREATE INDEX. */
+    void createIndex(Statement.IndexDefinition index) {
+        addIndex(index);
+        IndexDescriptor added = draft.indexes().getLast();
+        if (added.isUnique()) {
+            draft = draft.replacing(added.withOptions(added.options().explicit()));
+        }
+    }
+
     void addIndex(Statement.IndexDefinition index) {
         draft = IndexDefinitions.add(draft, index, session.settings());
     }

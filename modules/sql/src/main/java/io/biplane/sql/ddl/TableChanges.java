@@ -19,6 +19,9 @@ import io.biplane.sql.catalog.PendingChange.Phase;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.AlterSyntax;
@@ -139,13 +142,15 @@ public final class TableChanges {
         }
         TableDescriptor table = tables.get(0);
         return switch (change) {
-            case TableChange.Truncate truncate -> truncate(tables, truncate);
+            case TableChange.Truncate _ -> truncate(tables);
             case TableChange.RenameTable rename ->
                 new ObjectStatements(objects())
                         .rename(TableEditor.withPredicatesRenamed(table, "", ""), rename.name())
                         .map(done -> new Done(true));
-            case TableChange.Alter alter ->
-                alter(table, change, all -> all.addAll(alter.actions()));
+            case TableChange.Alter alter -> {
+                checkSafe(alter);
+                yield alter(table, change, all -> all.addAll(alter.actions()));
+            }
             case Statement.CreateIndex create ->
                 create.isIfNotExists()
                                 && create.index()
@@ -153,10 +158,11 @@ public final class TableChanges {
                                         .flatMap(name -> table.index(name.text()))
                                         .isPresent()
                         ? Promise.ready(new Done(false))
-                        : alter(table, change, all -> all.addIndex(create.index()));
+                        : alter(table, change, all -> all.createIndex(create.index()));
             case Statement.DropIndex drop ->
                 edit(table, change, editor -> {
                     Name name = drop.index().name();
+                    table.index(name.text()).ifPresent(index -> checkDrop(index, drop));
                     editor.dropIndex(
                             table.index(name.text())
                                     .orElseThrow(() ->
@@ -169,6 +175,28 @@ public final class TableChanges {
                         change,
                         editor -> editor.renameIndex(rename.index().name().text(), rename.name()));
         };
+    }
+
+    /** Source: CockroachDB "DROP INDEX". */
+    private static void checkDrop(IndexDescriptor index, Statement.DropIndex drop) {
+        if (index.isUnique() && !index.options().isExplicit() && !drop.isCascade()) {
+            throw SqlError.of(
+                            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+                            "index \"" + index.name() + "\" is in use as unique constraint")
+                    .at(drop.index().name().position())
+                    .hint("Use CASCADE if you really want to drop it.")
+                    .toException();
+        }
+    }
+
+    private void checkSafe(TableChange.Alter alter) {
+        if (session.isSafeUpdates()
+                && alter.actions().stream().anyMatch(TableChange.DropColumn.class::isInstance)) {
+            throw new SqlException(
+                    SqlState.WARNING,
+                    "rejected (sql_safe_updates = true): ALTER TABLE DROP COLUMN will remove all"
+                            + " data in that column");
+        }
     }
 
     private Promise<Outcome> alter(
@@ -269,18 +297,17 @@ public final class TableChanges {
      * Gives each table new, empty indexes. A server with a lease on the old version would
      * acknowledge writes to the old ones, so the leases end first.
      */
-    private Promise<Outcome> truncate(List<TableDescriptor> tables, TableChange.Truncate truncate) {
+    private Promise<Outcome> truncate(List<TableDescriptor> tables) {
         List<QualifiedName> leased = tables.stream()
                 .filter(table -> !made.contains(table.id()))
                 .map(catalog::qualifiedName)
                 .toList();
         return (leased.isEmpty() ? Promise.done() : session.endLeases().apply(leased))
-                .andThen(() ->
-                        Async.each(tables, table -> truncate(table, truncate.restartsIdentity())))
+                .andThen(() -> Async.each(tables, this::truncate))
                 .map(_ -> new Done(true));
     }
 
-    private Promise<Unit> truncate(TableDescriptor table, boolean restartsIdentity) {
+    private Promise<Unit> truncate(TableDescriptor table) {
         TreeMap<Long, Long> newIds = new TreeMap<>();
         long nextId = table.nextIndexId();
         TableDescriptor.Builder emptied = table.next().primaryIndexId(nextId++);
@@ -296,10 +323,6 @@ public final class TableChanges {
         emptied.info(table.info().with(table.info().comments().withIndexIds(commented)));
         store.change(transaction, emptied.indexes(indexes).nextIndexId(nextId).build());
         transaction.delete(CatalogKeys.unleasable(store.tenantPrefix(), table.id()));
-        return session.dropped()
-                .replaced(transaction, table.id(), newIds)
-                .flatMap(done -> restartsIdentity
-                        ? new SequenceStatements(objects()).restartOwnedBy(table)
-                        : Promise.done());
+        return session.dropped().replaced(transaction, table.id(), newIds).unit();
     }
 }

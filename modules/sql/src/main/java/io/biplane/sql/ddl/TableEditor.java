@@ -19,6 +19,7 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
@@ -215,11 +216,16 @@ final class TableEditor {
         ConstraintDependencies.dropColumn(catalog(), table, column.id(), isCascade)
                 .forEach(this::replace);
         for (IndexDescriptor index : table.indexes()) {
-            boolean isUsed = index.ordinals().contains(ordinal)
-                    || index.stored().contains(ordinal)
-                    || index.predicateSql()
+            if (index.isReadable()
+                    && index.predicateSql()
                             .filter(sql -> CheckExpressions.ordinals(table, sql).contains(ordinal))
-                            .isPresent();
+                            .isPresent()) {
+                throw Unsupported.PREDICATE_COLUMN
+                        .at(name.position(), name.text(), index.name())
+                        .toException();
+            }
+            boolean isUsed =
+                    index.ordinals().contains(ordinal) || index.stored().contains(ordinal);
             if (isUsed && index.isReadable()) {
                 dropIndex(index, isCascade);
             }

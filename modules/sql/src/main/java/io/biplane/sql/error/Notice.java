@@ -17,13 +17,12 @@ public record Notice(Severity severity, SqlError what) {
                         "storage parameter \"" + parameter + "\" is ignored"));
     }
 
-    /** VACUUM or ANALYZE was accepted. */
+    /** ANALYZE was accepted. */
     public static Notice needless(String command) {
         return new Notice(
                 Severity.NOTICE,
                 SqlError.of(
                         SqlState.SUCCESSFUL_COMPLETION,
-                        command + " does nothing: old versions are removed automatically, and the"
-                                + " planner uses no statistics"));
+                        command + " does nothing: the planner uses no statistics"));
     }
 }

@@ -8,6 +8,7 @@ import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.NullMarked;
@@ -49,14 +50,13 @@ public final class AlterSyntax {
     TableChange build(BiplaneSqlParser.TableChangeContext context) {
         boolean isIfExists = context.IF() != null;
         if (context.TRUNCATE() != null) {
-            boolean restarts =
-                    context.counters != null && Names.text(context.counters).equals("restart");
-            if (context.counters != null && !restarts) {
-                RangeBuilder.expect("continue", context.counters);
+            if (context.counters != null) {
+                throw Unsupported.TRUNCATE_IDENTITY
+                        .at(Names.position(context.counters))
+                        .toException();
             }
             return new TableChange.Truncate(
                     context.tableName().stream().map(Names::table).toList(),
-                    restarts,
                     context.CASCADE() != null);
         }
         if (context.indexName() != null) {
@@ -168,7 +168,6 @@ public final class AlterSyntax {
             case Statement.CreateIndex create -> Unparser.unparse(create);
             case TableChange.Truncate truncate ->
                 "TRUNCATE TABLE " + Unparser.list(truncate.tables(), Unparser::table)
-                        + (truncate.restartsIdentity() ? " RESTART IDENTITY" : "")
                         + cascade(truncate.isCascade());
         };
     }

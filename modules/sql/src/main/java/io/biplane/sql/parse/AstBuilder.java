@@ -8,6 +8,7 @@ import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.types.enums.EnumType;
 
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -90,9 +91,10 @@ final class AstBuilder {
             return RangeBuilder.relocate(relocate);
         }
         if (kind instanceof BiplaneSqlParser.MaintenanceContext words) {
-            return words.VACUUM() == null
-                    ? Statement.Maintenance.ANALYZE
-                    : Statement.Maintenance.VACUUM;
+            if (words.VACUUM() != null) {
+                throw Unsupported.VACUUM.at(Names.position(words)).toException();
+            }
+            return Statement.Maintenance.ANALYZE;
         }
         if (kind instanceof BiplaneSqlParser.ShowZonesContext show) {
             return ZoneBuilder.show(show);

@@ -8,6 +8,7 @@ import io.biplane.sql.ast.Statement.ConflictAction;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 
@@ -69,28 +70,20 @@ final class ChangeBuilder {
     }
 
     Statement.Insert insert(BiplaneSqlParser.InsertContext context) {
+        if (context.overriding() != null) {
+            throw Unsupported.OVERRIDING
+                    .at(Names.position(context.overriding()))
+                    .toException();
+        }
         return new Statement.Insert(
                 Names.table(context.tableName()),
                 alias(context.name(), null),
                 names(context.nameList()),
-                overriding(context.overriding()),
                 context.select() == null
                         ? Statement.DefaultValues.DEFAULT_VALUES
                         : new Statement.FromSelect(queries.select(context.select())),
                 conflict(context),
                 returning(context.returning()));
-    }
-
-    private static Statement.Overriding overriding(BiplaneSqlParser.OverridingContext context) {
-        if (context == null) {
-            return Statement.Overriding.NOTHING;
-        }
-        boolean isUser = context.name(0).getStart().getType() == BiplaneSqlLexer.USER;
-        if (!isUser) {
-            RangeBuilder.expect("system", context.name(0));
-        }
-        RangeBuilder.expect("value", context.name(1));
-        return isUser ? Statement.Overriding.USER : Statement.Overriding.SYSTEM;
     }
 
     private Statement.OnConflict conflict(BiplaneSqlParser.InsertContext insert) {

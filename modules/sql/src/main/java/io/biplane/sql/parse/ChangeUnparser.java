@@ -32,9 +32,6 @@ final class ChangeUnparser {
                         : "INSERT INTO ")
                 + target(insert.table(), insert.alias())
                 + names(insert.columns())
-                + (insert.overriding() == Statement.Overriding.NOTHING
-                        ? ""
-                        : " OVERRIDING " + insert.overriding() + " VALUE")
                 + (insert.source() instanceof Statement.FromSelect from
                         ? " " + QueryUnparser.unparse(from.select())
                         : " DEFAULT VALUES")

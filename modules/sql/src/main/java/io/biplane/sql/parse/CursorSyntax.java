@@ -28,8 +28,13 @@ final class CursorSyntax {
         if (context.hold != null) {
             RangeBuilder.expect("hold", context.hold);
         }
-        return new Statement.Declare(
-                cursor, context.WITH() != null, exprs.queries().select(context.select()));
+        Statement.Select query = exprs.queries().select(context.select());
+        if (!query.ordering().locking().isEmpty()) {
+            throw Unsupported.LOCKING_CURSOR
+                    .at(query.ordering().locking().getFirst().position())
+                    .toException();
+        }
+        return new Statement.Declare(cursor, context.WITH() != null, query);
     }
 
     private static void checkOptions(List<BiplaneSqlParser.NameContext> words) {

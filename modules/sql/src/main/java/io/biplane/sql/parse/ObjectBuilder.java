@@ -131,6 +131,9 @@ final class ObjectBuilder {
         if (!fits) {
             throw SqlParser.syntaxError(context.getStop());
         }
+        if (word == Word.CYCLE && !isNo) {
+            throw Unsupported.SEQUENCE_CYCLE.at(position).toException();
+        }
         return new ObjectStatement.Numeric(
                 word,
                 isNo,

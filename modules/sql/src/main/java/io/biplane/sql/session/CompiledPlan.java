@@ -36,10 +36,15 @@ record CompiledPlan(
         List<TableUse> uses,
         ObjectUses objects,
         List<RowLock> locks,
+        Restrictions restrictions,
         Optional<Object[]> constants) {
     /** A plan that has not run yet, of that statement. */
     static CompiledPlan of(
-            PhysicalPlan plan, BoundStatement statement, List<TableUse> uses, ObjectUses objects) {
+            PhysicalPlan plan,
+            BoundStatement statement,
+            List<TableUse> uses,
+            ObjectUses objects,
+            Restrictions restrictions) {
         List<Optional<ColumnOrigin>> origins = statement.origins();
         List<ResultColumn> columns = new ArrayList<>(origins.size());
         for (int i = 0; i < plan.outputs().size(); i++) {
@@ -55,6 +60,7 @@ record CompiledPlan(
                 Stream.concat(uses.stream(), locked.stream().map(TableUse::of)).toList(),
                 objects,
                 locked.stream().map(PlanNode.Locked::lock).toList(),
+                restrictions,
                 Optional.empty());
     }
 
@@ -62,13 +68,22 @@ record CompiledPlan(
     CompiledPlan withoutParameters() {
         PhysicalPlan same = new PhysicalPlan(
                 plan.action(), plan.outputs(), List.of(), plan.tables(), plan.nodeCount());
-        return new CompiledPlan(same, columns, evaluators, need, uses, objects, locks, constants);
+        return new CompiledPlan(
+                same, columns, evaluators, need, uses, objects, locks, restrictions, constants);
     }
 
     /** The plan of a text that has {@code values} where this one takes parameters. */
     CompiledPlan with(Object[] values) {
         return new CompiledPlan(
-                plan, columns, evaluators, need, uses, objects, locks, Optional.of(values));
+                plan,
+                columns,
+                evaluators,
+                need,
+                uses,
+                objects,
+                locks,
+                restrictions,
+                Optional.of(values));
     }
 
     /** What it runs with when the client sent {@code values}, which may not be any. */

@@ -8,7 +8,6 @@ import static io.biplane.sql.privilege.ObjectPrivilege.USAGE;
 import static io.biplane.sql.privilege.ObjectPrivilege.ZONECONFIG;
 
 import io.biplane.sql.ast.ConstraintDefinition;
-import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
@@ -25,14 +24,12 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;
-import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.ddl.CommentTarget;
 import io.biplane.sql.ddl.NamedObjects;
 import io.biplane.sql.ddl.TableChanges;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.ObjectPrivilege;
 import io.biplane.sql.privilege.Principal;
@@ -167,7 +164,6 @@ record ObjectRules(
                 switch (action) {
                     case TableChange.AddColumn add -> {
                         checkReferences(add.constraints());
-                        add.column().defaultValue().ifPresent(this::checkSequences);
                     }
                     case TableChange.AddConstraint add ->
                         checkReferences(List.of(add.constraint()));
@@ -182,14 +178,6 @@ record ObjectRules(
                             TableChange.ValidateConstraint _ -> {}
                 }
             }
-        }
-    }
-
-    /** The backfill takes values from the sequences in a new column's default. */
-    private void checkSequences(Expr value) {
-        for (List<String> name : SequenceNames.written(Unparser.unparse(value))) {
-            find(ObjectType.SEQUENCE, new Query.TableName(name, 0))
-                    .ifPresent(sequence -> require(sequence, USAGE, ObjectPrivilege.UPDATE));
         }
     }
 

@@ -291,7 +291,8 @@ final class PlanSource {
                         : plan,
                 bound.statement(),
                 TableUse.of(request.statement(), bound),
-                bound.objects());
+                bound.objects(),
+                Restrictions.of(request, bound.statement(), bound.named()));
     }
 
     /**

@@ -152,7 +152,7 @@ final class QueryRunner {
             TransactionScope.Open open =
                     transaction.open().orElseThrow(SqlSession.CLOSED::toException);
             PlanSource.checkColumns(request.described(), compiled.columns());
-            checkMayWrite(compiled, request.statement(), open.isReadOnly());
+            checkMayRun(compiled, request.statement(), open.isReadOnly());
             transaction.uses(plan.tables(), server.catalogCache().cached());
             KvTransaction kv = new CountingTransaction(
                     attempt == 0
@@ -249,7 +249,7 @@ final class QueryRunner {
         KvTransaction kv = new CountingTransaction(then.kv(), bounds.resources(run.work()));
         return plans.plan(run.request(), catalog, run.work()).flatMap(compiled -> {
             PlanSource.checkColumns(run.request().described(), compiled.columns());
-            checkMayWrite(compiled, run.request().statement(), true);
+            checkMayRun(compiled, run.request().statement(), true);
             return execute(run, compiled, catalog, kv, true)
                     .map(outcome ->
                             result(compiled, run.request().statement(), outcome, run.work()));
@@ -359,7 +359,7 @@ final class QueryRunner {
     private Promise<StatementResult> execute(Run run, CompiledPlan compiled, Attempt attempt) {
         PhysicalPlan plan = compiled.plan();
         PlanSource.checkColumns(run.request().described(), compiled.columns());
-        checkMayWrite(compiled, run.request().statement(), variables.isReadOnly());
+        checkMayRun(compiled, run.request().statement(), variables.isReadOnly());
         boolean mayLock = plan.isWrite() || !compiled.locks().isEmpty();
         KvTransaction kv = new CountingTransaction(
                 attempt.locking().orElseGet(() -> connection.begin(attempt.options(!mayLock))),
@@ -438,8 +438,8 @@ final class QueryRunner {
                 && transaction.state() != SessionState.CLOSED;
     }
 
-    private static void checkMayWrite(
-            CompiledPlan compiled, Statement statement, boolean isReadOnly) {
+    private void checkMayRun(CompiledPlan compiled, Statement statement, boolean isReadOnly) {
+        compiled.restrictions().check(variables);
         boolean isWrite = compiled.plan().isWrite();
         if (isReadOnly && (isWrite || !compiled.locks().isEmpty())) {
             String what = isWrite

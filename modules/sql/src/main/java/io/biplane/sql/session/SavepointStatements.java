@@ -6,8 +6,10 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvSavepoint;
+import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.variable.SessionVariables;
 
@@ -148,6 +150,11 @@ final class SavepointStatements {
             throw TransactionScope.restart(
                             "TransactionAbortedError(ABORT_REASON_ABORTED_RECORD_FOUND): cannot roll back to a savepoint")
                     .toException();
+        }
+        if (!isRestart
+                && transaction.priority() == TxnPriority.HIGH
+                && transaction.hasChangedCatalog()) {
+            throw Unsupported.SAVEPOINT_AFTER_DDL.at(0).toException();
         }
         if (isRestart) {
             transaction.beginAgain(connection);

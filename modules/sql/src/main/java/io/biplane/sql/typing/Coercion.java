@@ -158,6 +158,9 @@ public final class Coercion {
                     Operators.comparison(operator, kind),
                     List.of(as(left, kind, places.left()), as(right, kind, places.right()))));
         }
+        if (!parameters.isOfStoredText()) {
+            MixedNumbers.check(operator.symbol(), left, right, position);
+        }
         boolean isOpen = a == Kind.UNKNOWN && b == Kind.UNKNOWN;
         Kind assumed = operator == BinaryOperator.CONCAT ? Kind.STRING : Kind.INT8;
         Optional<OperatorSignature> known =

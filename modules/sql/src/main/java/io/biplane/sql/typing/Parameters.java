@@ -24,10 +24,12 @@ public final class Parameters {
     private SessionNeed need = SessionNeed.NONE;
     private UserTypes userTypes = UserTypes.NONE;
     private TextStyle literals;
+    private boolean isOfStoredText;
 
-    /** {@code declared} may be shorter than {@code count} and hold UNKNOWN. */
+    /** For stored text. {@code declared} may be shorter than {@code count} and hold UNKNOWN. */
     public Parameters(int count, List<SqlType> declared) {
         this(count, declared, TextSettings.DEFAULT);
+        isOfStoredText = true;
     }
 
     /** The same in a session where text means what {@code settings} say. */
@@ -59,6 +61,15 @@ public final class Parameters {
         }
         Scalar settled = new Scalar.Parameter(index, known);
         return known.equals(type.base()) ? settled : new Scalar.Cast(settled, type.base(), false);
+    }
+
+    /** A view or constraint from an older backup may have what a new statement is refused for. */
+    public boolean isOfStoredText() {
+        return isOfStoredText;
+    }
+
+    public void readStoredText(boolean isStored) {
+        isOfStoredText = isStored;
     }
 
     /** The enums that casts can name. */

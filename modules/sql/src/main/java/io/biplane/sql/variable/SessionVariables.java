@@ -50,6 +50,12 @@ public final class SessionVariables {
     /** Whether a schema change first commits the open transaction. */
     public static final String AUTOCOMMIT_BEFORE_DDL = "autocommit_before_ddl";
 
+    /** Whether several parts of one statement may change the same table. */
+    public static final String MULTIPLE_MODIFICATIONS = "enable_multiple_modifications_of_table";
+
+    /** Whether all of {@code crdb_internal} and {@code system} may be read. */
+    public static final String UNSAFE_INTERNALS = "allow_unsafe_internals";
+
     /** The name of the current database. */
     public static final String DATABASE = "database";
 
@@ -105,6 +111,7 @@ public final class SessionVariables {
     private static SortedMap<String, Variable> known() {
         TreeMap<String, Variable> known = new TreeMap<>();
         List<String> table = List.of(
+                "allow_unsafe_internals|on|BOOLEAN",
                 "application_name||TEXT",
                 "automatic_retries_max|20|NUMBER",
                 "autocommit_before_ddl|on|BOOLEAN",
@@ -124,6 +131,7 @@ public final class SessionVariables {
                 "default_transaction_use_follower_reads|off|BOOLEAN",
                 "distsql|auto|WORD|off,auto,on,always",
                 "distsql_workmem|64 MiB|SIZE",
+                "enable_multiple_modifications_of_table|off|BOOLEAN",
                 "escape_string_warning|on|BOOLEAN",
                 "extra_float_digits|1|NUMBER",
                 "idle_in_session_timeout|0|DURATION",

@@ -90,7 +90,7 @@ final class CopyRows {
         text.append(columns.stream()
                 .map(column -> '"' + column.name().replace("\"", "\"\"") + '"')
                 .collect(Collectors.joining(", ")));
-        text.append(") OVERRIDING SYSTEM VALUE VALUES ");
+        text.append(") VALUES ");
         int parameter = 0;
         for (int row = 0; row < rowCount; row++) {
             text.append(row == 0 ? "(" : ", (");

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.Cores;
@@ -30,6 +31,7 @@ import io.biplane.sql.session.SessionPorts;
 import io.biplane.sql.session.SessionState;
 import io.biplane.sql.session.SqlSession;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sql.variable.SessionVariables;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.change.WritesCommitted;
@@ -57,6 +59,12 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
 
     private static final Setting<String> DISTSQL =
             Setting.word(SettingNames.DISTSQL, SettingScope.APPLICATION);
+    private static final Setting<Boolean> MULTIPLE_MODIFICATIONS =
+            Setting.bool("sql.multiple_modifications_of_table.enabled", SettingScope.APPLICATION);
+
+    /** The release from which {@code allow_unsafe_internals} is off by default. */
+    private static final ClusterVersion RESTRICTS_INTERNALS = new ClusterVersion(26, 1);
+
     private static final Setting<ByteSize> WORKMEM =
             Setting.bytes(SettingNames.WORKMEM, SettingScope.APPLICATION);
 
@@ -149,6 +157,12 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         session.setVariable("distsql", DISTSQL.in(settings));
         session.setVariable(
                 "distsql_workmem", String.valueOf(WORKMEM.in(settings).count()));
+        if (MULTIPLE_MODIFICATIONS.in(settings)) {
+            session.setVariable(SessionVariables.MULTIPLE_MODIFICATIONS, "on");
+        }
+        if (setup.server().binary().isAtLeast(RESTRICTS_INTERNALS)) {
+            session.setVariable(SessionVariables.UNSAFE_INTERNALS, "off");
+        }
         this.timeouts = new SessionTimeouts(timers, session, settings);
         this.log = new StatementLog(setup.server(), client.name());
         this.meter = new TransactionMeter(setup.server());
