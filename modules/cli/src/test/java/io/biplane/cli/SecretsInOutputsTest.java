@@ -111,7 +111,7 @@ class SecretsInOutputsTest {
                 "CREATE USER u PASSWORD\n  'hush' VALID UNTL 'x'",
                 "CREATE USER u PASSWORD\n  \"hush\"",
                 "CREATE USER u PASSWORD hush-hush",
-                "CREATE USER u PASSWORD $$hush$$",
+                "CREATE USER u PASSWORD $$hush$$ )",
                 "CREATE USER u PASWORD 'hush'",
                 "CREATE USER u PASSWORD 'hush;\nCREATE USER v PASSWORD 'hush';",
                 "\\set password 'hush'"

@@ -57,7 +57,7 @@ final class SystemRows {
 
     /** @param ids the id in the target of each table and database, by its id in the backup */
     Promise<Unit> replace(KvTransaction transaction, Map<Long, Long> ids) {
-        return replaceUsers(transaction)
+        return replaceUsers(transaction, ids)
                 .flatMap(done -> delete(transaction, SystemTables.roleMembers(target), key -> true))
                 .flatMap(done -> replaceZones(transaction, ids))
                 .flatMap(done -> delete(
@@ -94,7 +94,7 @@ final class SystemRows {
     }
 
     /** A user whom the target has too keeps that id, and so the session that runs the restore. */
-    private Promise<Unit> replaceUsers(KvTransaction transaction) {
+    private Promise<Unit> replaceUsers(KvTransaction transaction, Map<Long, Long> ids) {
         return Transactions.scan(transaction, SystemTables.users(target), new ArrayList<>())
                 .flatMap(rows -> {
                     TreeMap<String, UserRow> before = new TreeMap<>();
@@ -110,6 +110,7 @@ final class SystemRows {
                                     (before.containsKey(name)
                                                     ? replacing(before.get(name), name, row)
                                                     : row)
+                                            .with(row.defaults().renumbered(ids))
                                             .encode()));
                     before.keySet().removeAll(metadata.users().keySet());
                     before.remove(UserRecord.ROOT);

@@ -120,8 +120,8 @@ tablePrimary
     | LPAREN tableRef RPAREN
     ;
 
-indexHint : AT_SIGN (name | LBRACE hintOption (COMMA hintOption)* RBRACE) ;
-hintOption : option=name (EQ index=name)? | ASC | DESC ;
+indexHint : AT_SIGN (anyName | LBRACE hintOption (COMMA hintOption)* RBRACE) ;
+hintOption : option=name (EQ index=anyName)? | ASC | DESC ;
 
 tableAlias : (AS name | bareAlias) aliasColumns? ;
 aliasColumns : LPAREN name (COMMA name)* RPAREN ;
@@ -549,7 +549,7 @@ settingValue
     | ON
     | TRUE
     | FALSE
-    | MINUS? number
+    | (PLUS | MINUS)? number
     | string
     | name (DOT name)*
     ;
@@ -596,7 +596,7 @@ clusterSetting
     : SET CLUSTER SETTING variable (EQ | TO) settingValue
     | RESET CLUSTER SETTING variable
     | SHOW CLUSTER SETTING variable forVirtualCluster?
-    | SHOW (ALL | PUBLIC)? CLUSTER SETTINGS forVirtualCluster?
+    | SHOW ((ALL | PUBLIC)? CLUSTER SETTINGS | CLUSTER SETTING ALL) forVirtualCluster?
     ;
 
 forVirtualCluster : FOR virtualClusterWord clusterSpec ;

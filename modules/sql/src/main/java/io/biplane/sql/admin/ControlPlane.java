@@ -63,6 +63,9 @@ public interface ControlPlane {
         return Promise.ready(0L);
     }
 
+    /** Later statements are authorized for this user, and run in its name. */
+    default void actAs(String user) {}
+
     /** Reads all users and roles, by name. By default there are root and admin. */
     default Promise<SortedMap<String, Principal>> users() {
         return Promise.ready(Principal.builtIn());

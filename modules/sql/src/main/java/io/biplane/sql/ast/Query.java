@@ -68,7 +68,13 @@ public final class Query {
     /** What FROM names; a comma is a cross join. */
     public sealed interface Source {}
 
-    public record Table(TableName name, Optional<Alias> alias) implements Source {}
+    /** @param index that of a hint: {@code t@index} */
+    public record Table(TableName name, Optional<Name> index, Optional<Alias> alias)
+            implements Source {
+        public Table(TableName name, Optional<Alias> alias) {
+            this(name, Optional.empty(), alias);
+        }
+    }
 
     /** A query in FROM. */
     public record Derived(

@@ -90,10 +90,12 @@ public sealed interface Statement
 
     record Update(
             TableName table,
+            Optional<Name> index,
             Optional<String> alias,
             List<Assignment> assignments,
             Optional<Query.Source> from,
             Optional<Expr> where,
+            Ordering ordering,
             List<Item> returning)
             implements Plannable {}
 
@@ -102,9 +104,11 @@ public sealed interface Statement
 
     record Delete(
             TableName table,
+            Optional<Name> index,
             Optional<String> alias,
             Optional<Query.Source> using,
             Optional<Expr> where,
+            Ordering ordering,
             List<Item> returning)
             implements Plannable {}
 
@@ -311,6 +315,12 @@ public sealed interface Statement
 
     /** {@code variable} is empty for ALL. */
     record ShowVariable(Optional<Name> variable) implements Session {}
+
+    /** {@code SHOW TRANSACTION STATUS} and {@code SHOW SAVEPOINT STATUS}. */
+    enum ShowStatus implements Session {
+        TRANSACTION,
+        SAVEPOINT
+    }
 
     record Prepare(Name name, List<Expr.TypeName> types, Statement statement) implements Session {}
 

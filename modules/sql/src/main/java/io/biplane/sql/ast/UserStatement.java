@@ -17,6 +17,7 @@ public sealed interface UserStatement extends ControlStatement
                 UserStatement.AlterUser,
                 UserStatement.DropUser,
                 UserStatement.ChangeMembers,
+                AlterSessionDefault,
                 SystemGrantStatement {
     @Override
     default Optional<String> refusalToTenants() {

@@ -245,9 +245,11 @@ final class ChangeBinder {
     }
 
     BoundStatement update(Statement.Update update) {
-        FromBinder.Bound target = target(update.table(), update.alias());
+        FromBinder.Bound target = new FromBinder(context)
+                .hinted(target(update.table(), update.alias()), update.index());
         TableDescriptor table = changed(target, update.table());
-        FromBinder.Bound source = source(target, update.from(), update.where());
+        FromBinder.Bound source =
+                limited(source(target, update.from(), update.where()), update.ordering());
         BoundStatement.Assigned assigned = new AssignmentBinder(
                         context, table, source.rel(), source.scope())
                 .bind(update.assignments());
@@ -259,9 +261,11 @@ final class ChangeBinder {
     }
 
     BoundStatement delete(Statement.Delete delete) {
-        FromBinder.Bound target = target(delete.table(), delete.alias());
+        FromBinder.Bound target = new FromBinder(context)
+                .hinted(target(delete.table(), delete.alias()), delete.index());
         TableDescriptor table = changed(target, delete.table());
-        FromBinder.Bound source = source(target, delete.using(), delete.where());
+        FromBinder.Bound source =
+                limited(source(target, delete.using(), delete.where()), delete.ordering());
         return new BoundStatement.Delete(
                 table,
                 source.rel(),
@@ -282,6 +286,14 @@ final class ChangeBinder {
                 JoinedTarget.of(
                         (Rel.Table) target.rel(), from.rel(), scope, condition(scope, where)),
                 scope);
+    }
+
+    private FromBinder.Bound limited(FromBinder.Bound source, Query.Ordering ordering) {
+        return ordering.limit().isEmpty()
+                ? source
+                : new FromBinder.Bound(
+                        new QueryBinder(context).ordered(source.rel(), source.scope(), ordering),
+                        source.scope());
     }
 
     Rel filtered(Rel rel, Scope scope, Optional<Expr> where) {

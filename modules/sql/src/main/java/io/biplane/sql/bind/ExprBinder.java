@@ -299,10 +299,9 @@ final class ExprBinder {
     /** Text is ordered by code point, which the collations named so agree to. */
     private Scalar collate(Expr.Collate collate) {
         if (!COLLATIONS.contains(collate.collation())) {
-            throw new SqlException(
-                    SqlState.UNDEFINED_OBJECT,
-                    "collation \"" + collate.collation() + "\" does not exist",
-                    collate.position());
+            throw Unsupported.COLLATION
+                    .at(collate.position(), collate.collation())
+                    .toException();
         }
         Scalar operand = bind(collate.operand());
         return coercion.implicit(operand, SqlType.STRING, collate.position())

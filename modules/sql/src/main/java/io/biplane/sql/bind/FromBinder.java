@@ -93,10 +93,16 @@ final class FromBinder {
                 }
                 yield bind(new Query.Table(name, shown.alias()));
             }
-            case Query.Table(Query.TableName name, Optional<Query.Alias> alias) -> {
+            case Query.Table(
+                    Query.TableName name,
+                    Optional<Query.Name> index,
+                    Optional<Query.Alias> alias) -> {
                 Optional<BindingContext.CommonTable> common = context.commonTable(name);
                 if (common.isEmpty()) {
-                    yield relation(context.table(name), name, alias);
+                    yield hinted(relation(context.table(name), name, alias), index);
+                }
+                if (index.isPresent()) {
+                    throw noIndex(index.get());
                 }
                 List<SqlType> types =
                         common.get().outputs().stream().map(Output::type).toList();
@@ -144,6 +150,35 @@ final class FromBinder {
                 new Rel.Table(table),
                 scope.within(context.frame()),
                 locking.of(table, alias.map(Query.Alias::name).orElse(name.table())));
+    }
+
+    /**
+     * {@code bound}, read by the index of a hint. A view keeps working if that index is dropped.
+     */
+    Bound hinted(Bound bound, Optional<Query.Name> index) {
+        if (index.isEmpty()) {
+            return bound;
+        }
+        String name = index.get().text();
+        if (bound.rel() instanceof Rel.Table(TableDescriptor table, var _)
+                && (name.equals(table.primaryKeyName())
+                        || name.equals("primary")
+                        || table.indexes().stream()
+                                .anyMatch(one -> one.name().equals(name) && one.isReadable()))) {
+            return new Bound(
+                    new Rel.Table(table, Optional.of(name)), bound.scope(), bound.locked());
+        }
+        if (context.names().isInView()) {
+            return bound;
+        }
+        throw noIndex(index.get());
+    }
+
+    private static SqlException noIndex(Query.Name index) {
+        return new SqlException(
+                SqlState.UNDEFINED_OBJECT,
+                "index \"" + index.text() + "\" not found",
+                index.position());
     }
 
     private Bound derived(Query.Derived derived, BindingContext within) {

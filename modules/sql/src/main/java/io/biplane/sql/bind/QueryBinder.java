@@ -126,19 +126,23 @@ final class QueryBinder {
             return bound;
         }
         Scope scope = Scope.of(bound.outputs(), "").within(context.frame());
+        return new BoundStatement.Select(
+                ordered(bound.rel(), scope, select.ordering()), List.copyOf(outputs));
+    }
+
+    /** Applies ORDER BY and LIMIT to {@code input}, which has the columns of {@code scope}. */
+    Rel ordered(Rel input, Scope scope, Query.Ordering ordering) {
         for (int i = 0; i < scope.width(); i++) {
             add(scope.column(i), scope.column(i).name());
         }
         int width = columns.size();
         ExprBinder exprs = new ExprBinder(scope, context, AggregateCollector.none("ORDER BY"));
         List<Rel.SortKey> sort = new ArrayList<>();
-        for (Query.Sort key : select.ordering().keys()) {
+        for (Query.Sort key : ordering.keys()) {
             sort.add(sortKey(key, false, exprs, width));
         }
-        Rel rel = columns.size() == width
-                ? bound.rel()
-                : new Rel.Project(bound.rel(), List.copyOf(columns));
-        return finish(rel, select.ordering(), sort, List.of(), width);
+        Rel rel = columns.size() == width ? input : new Rel.Project(input, List.copyOf(columns));
+        return finish(rel, ordering, sort, List.of(), width).rel();
     }
 
     private BoundStatement.Select setOperation(Query.SetOperation operation) {

@@ -8,6 +8,7 @@ import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.relation.Rel;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Relational trees, the logical plans, as bytes. */
 final class RelCodec {
@@ -18,8 +19,9 @@ final class RelCodec {
             form(
                     1,
                     Rel.Table.class,
-                    (table, out) -> out.table(table.table()),
-                    in -> new Rel.Table(in.table())),
+                    (table, out) -> out.table(table.table()).text(table.index().orElse("")),
+                    in -> new Rel.Table(
+                            in.table(), Optional.of(in.text()).filter(name -> !name.isEmpty()))),
             form(
                     2,
                     Rel.Values.class,

@@ -17,6 +17,15 @@ public record Notice(Severity severity, SqlError what) {
                         "storage parameter \"" + parameter + "\" is ignored"));
     }
 
+    /** A session variable was set that nothing reads. */
+    public static Notice withoutEffect(String variable) {
+        return new Notice(
+                Severity.NOTICE,
+                SqlError.of(
+                        SqlState.SUCCESSFUL_COMPLETION,
+                        "session variable \"" + variable + "\" has no effect in Biplane"));
+    }
+
     /** ANALYZE was accepted. */
     public static Notice needless(String command) {
         return new Notice(

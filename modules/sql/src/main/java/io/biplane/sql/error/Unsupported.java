@@ -85,6 +85,11 @@ public enum Unsupported {
     FORMAT_PATTERN(
             "the to_char pattern %s",
             "Use YYYY, MM, DD, HH24, MI, SS and MS, and put other letters in double quotes."),
+    COLLATION("the collation %s", "Leave it out: text sorts by code point."),
+    FULL_TEXT("full-text search", "Use LIKE or a regular expression."),
+    INDEX_HINT("the index hint %s", "Name an index, as in t@index, or leave the hint out."),
+    VARIABLE("the setting %s", "Leave the variable at its default."),
+    CLAUSE("%s at this place", "Leave it out: docs/sql.md shows the supported forms."),
     EXPLAIN("EXPLAIN of this statement", "Only queries and changes of rows have plans."),
     EXECUTE_EXECUTE("EXECUTE of EXECUTE", "Prepare the inner statement itself.");
 

@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.AlterSessionDefault;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
@@ -10,6 +11,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.types.enums.EnumType;
+import io.biplane.sql.variable.SessionDefaults;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 
@@ -157,6 +159,25 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.SessionSettingContext setting) {
             return sessionSetting(setting);
         }
+        if (kind instanceof BiplaneSqlParser.SetRoleContext set) {
+            return new Statement.SetVariable(
+                    new Name("role", Names.position(set.settingValue())),
+                    Optional.of(set.settingValue())
+                            .filter(value -> value.DEFAULT() == null)
+                            .map(ControlBuilder::settingText),
+                    set.LOCAL() != null);
+        }
+        if (kind instanceof BiplaneSqlParser.ShowStatusContext show) {
+            if (!show.status.getText().equalsIgnoreCase("status")) {
+                throw SqlParser.syntaxError(show.status);
+            }
+            return show.SAVEPOINT() != null
+                    ? Statement.ShowStatus.SAVEPOINT
+                    : Statement.ShowStatus.TRANSACTION;
+        }
+        if (kind instanceof BiplaneSqlParser.RoleSettingContext alter) {
+            return roleSetting(alter);
+        }
         if (kind instanceof BiplaneSqlParser.PrepareContext prepare) {
             return prepare(prepare);
         }
@@ -176,6 +197,12 @@ final class AstBuilder {
         }
         for (BiplaneSqlParser.NameContext name : context.name()) {
             String word = Names.name(name).text();
+            if (word.matches(
+                    "opt|vec|types|env|memo|redact|debug|plan|json|gist|shape|ddl|catalog|viz")) {
+                throw Unsupported.CLAUSE
+                        .at(Names.position(name), word.toUpperCase(Locale.ROOT))
+                        .toException();
+            }
             options.add(Arrays.stream(Statement.ExplainOption.values())
                     .filter(option -> option.name().equals(word.toUpperCase(Locale.ROOT)))
                     .findFirst()
@@ -207,6 +234,29 @@ final class AstBuilder {
             return new Statement.ShowColumns(Names.table(context.tableName()));
         }
         return new Statement.ShowTables(Optional.ofNullable(context.tableName()).map(Names::table));
+    }
+
+    private Statement roleSetting(BiplaneSqlParser.RoleSettingContext context) {
+        if (context.CURRENT_USER() != null || context.SESSION_USER() != null) {
+            throw Unsupported.CLAUSE
+                    .at(
+                            Names.position(context),
+                            context.CURRENT_USER() != null ? "CURRENT_USER" : "SESSION_USER")
+                    .toException();
+        }
+        Optional<Statement.SetVariable> set = switch (sessionSetting(context.sessionSetting())) {
+            case Statement.SetVariable one when !one.isLocal() -> Optional.of(one);
+            case Statement.ResetAll _ -> Optional.empty();
+            case Statement _ ->
+                throw SqlParser.syntaxError(context.sessionSetting().getStart());
+        };
+        return new AlterSessionDefault(
+                context.IF() != null,
+                Optional.ofNullable(context.role).map(Names::name),
+                Optional.ofNullable(context.database).map(Names::name),
+                SessionDefaults.ANY_DATABASE,
+                set.map(Statement.SetVariable::variable),
+                set.flatMap(Statement.SetVariable::value));
     }
 
     private Statement sessionSetting(BiplaneSqlParser.SessionSettingContext context) {

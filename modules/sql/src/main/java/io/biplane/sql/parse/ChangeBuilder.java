@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Item;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
@@ -14,6 +15,7 @@ import org.antlr.v4.runtime.ParserRuleContext;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Parse trees of INSERT, UPDATE and DELETE, and of WITH around them, to {@link Statement}. */
@@ -123,10 +125,12 @@ final class ChangeBuilder {
     Statement.Update update(BiplaneSqlParser.UpdateContext context) {
         return new Statement.Update(
                 Names.table(context.tableName()),
+                IndexHints.index(context.indexHint()),
                 alias(context.name(), context.bareAlias()),
                 assignments(context.assignment()),
                 queries.from(context.tableRef()),
                 queries.where(context.where()),
+                ordering(context.changeLimit()),
                 returning(context.returning()));
     }
 
@@ -166,10 +170,29 @@ final class ChangeBuilder {
     Statement.Delete delete(BiplaneSqlParser.DeleteContext context) {
         return new Statement.Delete(
                 Names.table(context.tableName()),
+                IndexHints.index(context.indexHint()),
                 alias(context.name(), context.bareAlias()),
                 queries.from(context.tableRef()),
                 queries.where(context.where()),
+                ordering(context.changeLimit()),
                 returning(context.returning()));
+    }
+
+    private Query.Ordering ordering(BiplaneSqlParser.ChangeLimitContext context) {
+        if (context == null) {
+            return Query.Ordering.NONE;
+        }
+        if (context.limitPart() == null) {
+            throw new SqlException(
+                    SqlState.SYNTAX_ERROR,
+                    context.getParent().getStart().getText().toUpperCase(Locale.ROOT)
+                            + " statement requires LIMIT when ORDER BY is used",
+                    Names.position(context));
+        }
+        if (context.limitPart().OFFSET() != null) {
+            throw SqlParser.syntaxError(context.limitPart().getStart());
+        }
+        return queries.ordering(context.orderItem(), List.of(context.limitPart()));
     }
 
     private static Optional<String> alias(

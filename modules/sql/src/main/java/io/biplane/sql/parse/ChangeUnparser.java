@@ -30,7 +30,7 @@ final class ChangeUnparser {
         return (insert.conflict().action() == ConflictAction.OVERWRITE
                         ? "UPSERT INTO "
                         : "INSERT INTO ")
-                + target(insert.table(), insert.alias())
+                + target(insert.table(), Optional.empty(), insert.alias())
                 + names(insert.columns())
                 + (insert.source() instanceof Statement.FromSelect from
                         ? " " + QueryUnparser.unparse(from.select())
@@ -56,26 +56,35 @@ final class ChangeUnparser {
     }
 
     static String update(Statement.Update update) {
-        return "UPDATE " + target(update.table(), update.alias())
+        return "UPDATE " + target(update.table(), update.index(), update.alias())
                 + set(update.assignments())
                 + update.from()
                         .map(from -> " FROM " + QueryUnparser.source(from))
                         .orElse("")
                 + Unparser.clause(" WHERE ", update.where())
-                + returning(update.returning());
+                + limit(update.ordering()) + returning(update.returning());
     }
 
     static String delete(Statement.Delete delete) {
-        return "DELETE FROM " + target(delete.table(), delete.alias())
+        return "DELETE FROM " + target(delete.table(), delete.index(), delete.alias())
                 + delete.using()
                         .map(using -> " USING " + QueryUnparser.source(using))
                         .orElse("")
                 + Unparser.clause(" WHERE ", delete.where())
-                + returning(delete.returning());
+                + limit(delete.ordering()) + returning(delete.returning());
     }
 
-    private static String target(Query.TableName table, Optional<String> alias) {
+    private static String limit(Query.Ordering ordering) {
+        return ordering.keys().isEmpty()
+                ? Unparser.clause(" LIMIT ", ordering.limit())
+                : " ORDER BY " + Unparser.list(ordering.keys(), QueryUnparser::sort) + " LIMIT "
+                        + ordering.limit().map(ExprUnparser::unparse).orElse("ALL");
+    }
+
+    private static String target(
+            Query.TableName table, Optional<Query.Name> index, Optional<String> alias) {
         return Unparser.table(table)
+                + IndexHints.unparse(index)
                 + alias.map(name -> " AS " + Unparser.name(name)).orElse("");
     }
 

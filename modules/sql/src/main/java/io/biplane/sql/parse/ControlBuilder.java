@@ -81,7 +81,7 @@ final class ControlBuilder {
         Optional<TenantSpec> target = context.forVirtualCluster() == null
                 ? Optional.empty()
                 : Optional.of(spec(context.forVirtualCluster().clusterSpec()));
-        if (context.SETTINGS() != null) {
+        if (context.variable() == null) {
             return new ControlStatement.ShowClusterSettings(target, context.ALL() != null);
         }
         Name setting = Names.dotted(context.variable());

@@ -311,7 +311,8 @@ final class QueryBuilder {
             return new Query.Function(
                     exprs.plainCall(context.functionCall()), context.ORDINALITY() != null, alias);
         }
-        return new Query.Table(Names.table(context.tableName()), alias);
+        return new Query.Table(
+                Names.table(context.tableName()), IndexHints.index(context.indexHint()), alias);
     }
 
     private static Optional<Query.Alias> alias(BiplaneSqlParser.TableAliasContext context) {

@@ -93,7 +93,10 @@ final class QueryUnparser {
 
     static String source(Source source) {
         return switch (source) {
-            case Query.Table table -> Unparser.table(table.name()) + alias(table.alias());
+            case Query.Table table ->
+                Unparser.table(table.name())
+                        + IndexHints.unparse(table.index())
+                        + alias(table.alias());
             case Query.Derived derived ->
                 (derived.isLateral() ? "LATERAL (" : "(") + unparse(derived.query()) + ")"
                         + alias(derived.alias());

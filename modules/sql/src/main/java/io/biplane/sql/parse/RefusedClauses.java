@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ErrorNode;
@@ -11,9 +12,26 @@ import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Rules of the grammar that no builder reads. A statement that uses one is answered with 0A000. */
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Rules of the grammar that no builder reads, and functions of features that are left out. A
+ * statement that uses one is answered with 0A000.
+ */
 @NullMarked
 final class RefusedClauses implements ParseTreeListener {
+    private static final List<String> FULL_TEXT = List.of(
+            "to_tsvector",
+            "to_tsquery",
+            "plainto_tsquery",
+            "phraseto_tsquery",
+            "websearch_to_tsquery",
+            "ts_rank",
+            "ts_parse");
+    private static final List<String> REGIONAL =
+            List.of("gateway_region", "rehome_row", "default_to_database_primary_region");
+
     private RefusedClauses() {}
 
     static void check(ParseTree tree) {
@@ -61,11 +79,6 @@ final class RefusedClauses implements ParseTreeListener {
             case BiplaneSqlParser.RULE_typeTarget -> "a privilege on a type";
             case BiplaneSqlParser.RULE_connectionTarget -> "a privilege on an external connection";
             // Queries and sessions
-            case BiplaneSqlParser.RULE_indexHint -> "an index hint";
-            case BiplaneSqlParser.RULE_changeLimit -> "ORDER BY or LIMIT in a change";
-            case BiplaneSqlParser.RULE_roleSetting -> "a default for session variables";
-            case BiplaneSqlParser.RULE_setRole -> "SET ROLE";
-            case BiplaneSqlParser.RULE_showStatus -> "SHOW of a status";
             case BiplaneSqlParser.RULE_columnCollation -> "a collation";
             default -> null;
         };
@@ -73,6 +86,14 @@ final class RefusedClauses implements ParseTreeListener {
 
     @Override
     public void enterEveryRule(ParserRuleContext context) {
+        if (context instanceof BiplaneSqlParser.FunctionNameContext) {
+            String name = context.getStop().getText().toLowerCase(Locale.ROOT);
+            if (FULL_TEXT.contains(name) || REGIONAL.contains(name)) {
+                throw (FULL_TEXT.contains(name) ? Unsupported.FULL_TEXT : Unsupported.MULTI_REGION)
+                        .at(Names.position(context))
+                        .toException();
+            }
+        }
         String feature = feature(context.getRuleIndex());
         if (feature != null) {
             throw SqlError.unsupported(

@@ -153,6 +153,7 @@ public final class Unparser {
                                 ? "SET SESSION CHARACTERISTICS AS TRANSACTION"
                                 : "SET TRANSACTION")
                         + TransactionSyntax.unparse(set.modes());
+            case Statement.ShowStatus show -> "SHOW " + show + " STATUS";
             case Statement.ShowVariable(Optional<Name> variable) ->
                 "SHOW " + variable.map(name -> dotted(name.text())).orElse("ALL");
             case Statement.Prepare prepare -> {

@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.Token;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Features that the grammar leaves out. A statement that could not be parsed is searched for their
@@ -32,6 +34,15 @@ final class UnsupportedFeatures {
             new Feature(Unsupported.TRIGGER, IN_DDL + " (?:enable|disable) (?:\\w+ )?(trigger) "),
             new Feature(Unsupported.ROUTINE, DEFINES + "(function|procedure|routine|aggregate) "),
             new Feature(Unsupported.ROUTINE, "^(call|do) "),
+            new Feature(
+                    Unsupported.ROUTINE,
+                    "^(?:grant|revoke|show|comment) .*?(?:on|all|create) (functions?|procedures?) "),
+            new Feature(Unsupported.FULL_TEXT, " (@) @ "),
+            new Feature(Unsupported.PARTITION, "^show zone .*? (partition) "),
+            new Feature(Unsupported.CLAUSE, "^create table .*? (as of system time) "),
+            new Feature(
+                    Unsupported.CLAUSE,
+                    "^create table (?:if not exists )?\\S+ (?:\\. \\S+ )*+\\( (?:\\S+ , )*+\\S+ (primary key|family) (?=.*\\) as )"),
             new Feature(Unsupported.TEMPORARY, DEFINES + "(?:global |local )?(temp|temporary) "),
             new Feature(Unsupported.TEMPORARY, "^select .*? into (temp|temporary) "),
             new Feature(Unsupported.PARTITION, IN_DDL + "(?<!\\() (partition) (?:all by|by|of) "),
@@ -56,6 +67,35 @@ final class UnsupportedFeatures {
                     "^(?:create|alter) database \\S+.*? (regions?|survive|placement) "),
             new Feature(Unsupported.MULTI_REGION, "^show (?:super )?(regions|survival) "));
 
+    /** Clauses whose words are too common to count unless the syntax error is among them. */
+    private static final List<Pattern> CLAUSES = Stream.of(
+                    "(with comment) ",
+                    "show (automatic|changefeed|running|paused) (?:jobs?|schedules) ",
+                    "(?:pause|resume|cancel) (all) \\w+ jobs ",
+                    "[(,] (like) ",
+                    "(vector) index \\S+ \\S+ ",
+                    "order by (primary key|index) \\S+ ",
+                    "\\) (with ordinality) ",
+                    "(experimental_audit) set ",
+                    "(per node|per session) cache ",
+                    "(rename to) \\S+ \\. ",
+                    "on (?:table )?(\\*) ",
+                    "(index) \\S+ \\. \\S+ \\S+ ",
+                    "@ (primary) ",
+                    "for (grantee) ",
+                    "show (?:enums|sequences|schemas) from \\S+ (\\.) ",
+                    "create all (external) ",
+                    "\\) \\. (\\*) ",
+                    "(?:inner|left|right|full|outer) (hash|merge|lookup|inverted|straight) join ",
+                    "(similar) to _ ",
+                    "_ (escape) _ ",
+                    "unique (without index) ",
+                    "(?:to|by|for|role|user) (current_user|session_user) ",
+                    "(?<=^)table (\\() ",
+                    "(?:into|in) (\\() _ , _ \\) (?=with |as of |$)")
+            .map(words -> Pattern.compile("(?<!\\S)" + words))
+            .toList();
+
     private UnsupportedFeatures() {}
 
     /** The refusal of the feature that {@code tokens} use; {@code failure} if they use none. */
@@ -69,15 +109,42 @@ final class UnsupportedFeatures {
         for (Feature feature : FEATURES) {
             Matcher found = feature.words().matcher(words);
             if (found.find()) {
-                long index = words.chars()
-                        .limit(found.start(1))
-                        .filter(c -> c == ' ')
-                        .count();
-                return feature.refusal()
-                        .at(tokens.get((int) index).getStartIndex() + 1)
-                        .toException();
+                return refusal(feature.refusal(), found, tokens, words);
+            }
+        }
+        int failed = (int) tokens.stream()
+                .takeWhile(token -> token.getStartIndex() + 1 < failure.error().position())
+                .count();
+        int at = offset(words, failed);
+        for (Pattern clause : CLAUSES) {
+            Matcher found = clause.matcher(words);
+
+            while (failure.error().state() == SqlState.SYNTAX_ERROR
+                    && found.find()
+                    && found.start() <= at) {
+                if (at < found.end()) {
+                    return refusal(Unsupported.CLAUSE, found, tokens, words);
+                }
             }
         }
         return failure;
+    }
+
+    /** Where the word of a token begins. */
+    private static int offset(StringBuilder words, int token) {
+        int at = 0;
+        for (int i = 0; i < token; i++) {
+            at = words.indexOf(" ", at) + 1;
+        }
+        return at;
+    }
+
+    private static SqlException refusal(
+            Unsupported feature, Matcher found, List<Token> tokens, StringBuilder words) {
+        long index = words.chars().limit(found.start(1)).filter(c -> c == ' ').count();
+        return feature.at(
+                        tokens.get((int) index).getStartIndex() + 1,
+                        found.group(1).toUpperCase(Locale.ROOT))
+                .toException();
     }
 }

@@ -50,6 +50,30 @@ final class UnsupportedStatements {
             new Group(
                     "Move one range at a time: ALTER RANGE 7 RELOCATE FROM 1 TO 4, or RELOCATE LEASE TO 4.",
                     "alter range"),
+            new Group(
+                    "Drop the schedule and create it again, or take a new backup.", "alter backup"),
+            new Group(
+                    "Write the logic in the application.",
+                    "show functions",
+                    "show procedures",
+                    "show triggers"),
+            new Group("Text is compared by code point.", "create collation", "create text"),
+            new Group(
+                    "Filter the rows in a view, and grant that.",
+                    "create policy",
+                    "alter policy",
+                    "drop policy",
+                    "show policies"),
+            new Group(
+                    "Query pg_catalog or crdb_internal.",
+                    "show create schedule",
+                    "show create external",
+                    "show default session",
+                    "show full",
+                    "show histogram",
+                    "show trace",
+                    "show transactions",
+                    "show types"),
             new Group("Use EXPLAIN (VERBOSE).", "explain verbose"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",

@@ -64,7 +64,7 @@ final class SystemFunctions {
                 (c, a) -> new SqlArray(List.copyOf(c.searchPath((Boolean) a[0]))));
         BODIES.put("current_setting", (c, a) -> setting(c, a));
         BODIES.put("current_user", (c, a) -> c.facts().user());
-        BODIES.put("session_user", (c, a) -> c.facts().user());
+        BODIES.put("session_user", (c, a) -> c.facts().variable("session_user"));
         // No function takes an advisory lock, so none is held. There is no type void.
         BODIES.put("pg_advisory_unlock_all", (c, a) -> "");
         BODIES.put(

@@ -2,6 +2,8 @@ package io.biplane.sql.plan;
 
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 
@@ -71,6 +73,24 @@ final class IndexPlanner {
             }
         }
         return counted(best.node());
+    }
+
+    /** The same by the index that a hint names; 42809 if that may lack some of the rows. */
+    PlanNode forced(String name, List<Scalar> conditions, Required required) {
+        for (int i = 0; i < table.secondary().size(); i++) {
+            if (table.secondary().get(i).name().equals(name)) {
+                List<Scalar> covered = PartialIndexes.covered(table.descriptor(), i, conditions)
+                        .orElseThrow(
+                                () -> new SqlException(
+                                        SqlState.WRONG_OBJECT_TYPE,
+                                        "index \"" + name
+                                                + "\" is a partial index that does not contain all the rows needed to execute this query"));
+                return counted(secondary(table.secondary().get(i), conditions, covered, required)
+                        .node());
+            }
+        }
+        ConstraintFinder.Found found = ConstraintFinder.find(table.primary(), conditions);
+        return counted(scan(table.primary(), found.constraint(), found.rest()));
     }
 
     /** The keys that {@link #plan} would read. */

@@ -122,7 +122,7 @@ public final class Planner {
                         ? plan(input, all, required)
                         : filtered(plan(input), all);
             }
-            case Rel.Table(TableDescriptor table) -> scan(table, conditions, required);
+            case Rel.Table table -> scan(table, conditions, required);
             case Rel.Join join -> join(join, conditions);
             case Rel.Project project
             when canMoveBelow(project, conditions) -> {
@@ -244,6 +244,7 @@ public final class Planner {
         }
         if (rel instanceof Rel.Table table) {
             return Repetition.probe(rel, conditions)
+                    .filter(probe -> table.index().isEmpty())
                     .filter(probe -> !isNarrowedByArguments(table.table(), conditions))
                     .map(this::plan);
         }
@@ -298,7 +299,8 @@ public final class Planner {
                 : new PlanNode.Filter(input, counted(Scalars.conjunction(conditions)));
     }
 
-    private PlanNode scan(TableDescriptor table, List<Scalar> conditions, Required required) {
+    private PlanNode scan(Rel.Table read, List<Scalar> conditions, Required required) {
+        TableDescriptor table = read.table();
         if (table.isSystem()) {
             return new PlanNode.SystemScan(
                     table,
@@ -307,6 +309,9 @@ public final class Planner {
                             : Optional.of(counted(Scalars.conjunction(conditions))));
         }
         IndexPlanner indexes = new IndexPlanner(stored(table), this::counted);
+        if (read.index().isPresent()) {
+            return indexes.forced(read.index().get(), conditions, required);
+        }
         return rules.contains(RewriteRule.KEY_SPANS)
                 ? indexes.plan(conditions, required)
                 : indexes.fullScan(conditions);

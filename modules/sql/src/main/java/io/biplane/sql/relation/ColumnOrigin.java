@@ -18,7 +18,7 @@ public record ColumnOrigin(TableDescriptor table, ColumnDescriptor column) {
     public static List<Optional<ColumnOrigin>> of(Rel rel) {
         List<Optional<ColumnOrigin>> origins = new ArrayList<>();
         switch (rel) {
-            case Rel.Table(TableDescriptor table) ->
+            case Rel.Table(TableDescriptor table, var _) ->
                 table.columns()
                         .forEach(column ->
                                 origins.add(Optional.of(new ColumnOrigin(table, column))));

@@ -18,8 +18,16 @@ import java.util.Optional;
  * {@link Scalar.Subquery} above passes in.
  */
 public sealed interface Rel extends Scalar.Relation {
-    /** All columns of {@code table}, hidden ones too. */
-    record Table(TableDescriptor table) implements Rel {}
+    /**
+     * All columns of {@code table}, hidden ones too.
+     *
+     * @param index the name of the index that a hint forces
+     */
+    record Table(TableDescriptor table, Optional<String> index) implements Rel {
+        public Table(TableDescriptor table) {
+            this(table, Optional.empty());
+        }
+    }
 
     /** Rows of scalars without columns. */
     record Values(List<List<Scalar>> rows) implements Rel {}

@@ -32,8 +32,12 @@ final class Authorizer {
     private final ControlPlane controlPlane;
     private final Supplier<SearchPath> path;
     private final StatementBounds bounds;
-    private final String user;
-    private final boolean isRoot;
+    private final String sessionUser;
+
+    /** The session's user, or the role that it has set. */
+    private String user;
+
+    private boolean isRoot;
 
     /** Empty until a statement needs it, and again after the user has lost a role. */
     private Optional<Principal> cached = Optional.empty();
@@ -48,6 +52,7 @@ final class Authorizer {
             ControlPlane controlPlane,
             Supplier<SearchPath> path,
             StatementBounds bounds) {
+        this.sessionUser = user;
         this.user = user;
         this.isRoot = user.equals(Principal.ROOT.name());
         this.controlPlane = controlPlane;
@@ -55,14 +60,27 @@ final class Authorizer {
         this.bounds = bounds;
     }
 
+    /** From now on {@code current} is who is checked, here and in the control plane. */
+    void actAs(String current) {
+        if (!current.equals(user)) {
+            user = current;
+            isRoot = current.equals(Principal.ROOT.name());
+            cached = Optional.empty();
+            controlPlane.actAs(current);
+        }
+    }
+
     /** Root passes every check, and nothing is read for it. */
     boolean isRoot() {
         return isRoot;
     }
 
-    /** Takes the user's revision, as the server knows it before a statement. */
+    /**
+     * Takes the revision of the session's user. That of a role is not polled, so it is not cached.
+     */
     void onRevision(long revision) {
-        if (cached.isPresent() && cached.get().revision() < revision) {
+        if (cached.isPresent()
+                && (cached.get().revision() < revision || !user.equals(sessionUser))) {
             cached = Optional.empty();
         }
     }

@@ -453,10 +453,12 @@ final class QueryRunner {
 
     /** Source: CockroachDB "sql_safe_updates". */
     private void checkSafe(Statement statement) {
-        boolean isUnsafe =
-                statement instanceof Statement.Delete delete && delete.where().isEmpty()
-                        || statement instanceof Statement.Update update
-                                && update.where().isEmpty();
+        boolean isUnsafe = statement instanceof Statement.Delete delete
+                        && delete.where().isEmpty()
+                        && delete.ordering().limit().isEmpty()
+                || statement instanceof Statement.Update update
+                        && update.where().isEmpty()
+                        && update.ordering().limit().isEmpty();
         if (isUnsafe && variables.isOn("sql_safe_updates")) {
             throw new SqlException(
                     SqlState.WARNING,

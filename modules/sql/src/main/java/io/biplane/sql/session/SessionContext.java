@@ -50,6 +50,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     /** The value of {@code search_path} from which {@link #path} was parsed. */
     private String pathText = "";
 
+    private String pathUser = "";
     private SearchPath path = SearchPath.of("");
 
     /** What the running plan has asked for by {@code pg_sleep}. */
@@ -79,8 +80,11 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
     @Override
     public SearchPath path() {
         String text = variables.searchPath();
-        if (!text.equals(pathText) || !variables.database().equals(path.database())) {
+        if (!text.equals(pathText)
+                || !user().equals(pathUser)
+                || !variables.database().equals(path.database())) {
             pathText = text;
+            pathUser = user();
             path = SearchPath.parse(variables.database(), text, user());
         }
         return path;
@@ -222,7 +226,7 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     @Override
     public String user() {
-        return variables.value("session_user");
+        return variables.user();
     }
 
     @Override

@@ -3,8 +3,11 @@ package io.biplane.sql.session;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.variable.SessionVariables;
 import io.biplane.sql.variable.SessionVariables.Scope;
@@ -12,6 +15,7 @@ import io.biplane.sql.variable.SessionVariables.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,6 +26,9 @@ final class SettingStatements {
     private final SessionVariables variables;
     private final TransactionScope transaction;
     private final SessionEnvironment environment;
+
+    /** Of the session's own user, as of its last SET ROLE. */
+    private boolean isUserAdmin;
 
     SettingStatements(
             SessionVariables variables,
@@ -59,6 +66,47 @@ final class SettingStatements {
             case Statement.SetVariable set -> set.value().isEmpty() && !set.isLocal();
         };
         return StatementResult.done(isReset ? "RESET" : "SET", work);
+    }
+
+    /** The statement, if it is SET ROLE or RESET ROLE. */
+    static Optional<Statement.SetVariable> ofRole(Statement statement) {
+        return statement instanceof Statement.SetVariable set
+                        && set.variable().text().equalsIgnoreCase(SessionVariables.ROLE)
+                ? Optional.of(set)
+                : Optional.empty();
+    }
+
+    /** SET ROLE. Admins may take any role but root, and others those that they belong to. */
+    StatementResult setRole(
+            Statement.SetVariable set, Map<String, Principal> users, WorkCounters work) {
+        String own = variables.value("session_user");
+        String role = set.value().orElse(SessionVariables.NO_ROLE).toLowerCase(Locale.ROOT);
+        if (role.equals(SessionVariables.NO_ROLE)) {
+            resetRole(set.isLocal());
+            return StatementResult.done(
+                    set.value().isEmpty() && !set.isLocal() ? "RESET" : "SET", work);
+        }
+        Principal user =
+                Optional.ofNullable(users.get(own)).orElseThrow(() -> Principal.unknown(own));
+        Principal target =
+                Optional.ofNullable(users.get(role)).orElseThrow(() -> Principal.unknown(role));
+        if (role.equals(Principal.ROOT.name())
+                ? !own.equals(role)
+                : !user.isAdmin() && !user.inherits(role)) {
+            throw new SqlException(
+                    SqlState.INSUFFICIENT_PRIVILEGE,
+                    "permission denied to set role \"" + role + "\"",
+                    set.variable().position());
+        }
+        isUserAdmin = user.isAdmin();
+        variables.setRole(role, target.isAdmin(), scope(set.isLocal()));
+        return StatementResult.done("SET", work);
+    }
+
+    void resetRole(boolean isLocal) {
+        if (!variables.value(SessionVariables.ROLE).equals(SessionVariables.NO_ROLE)) {
+            variables.setRole(SessionVariables.NO_ROLE, isUserAdmin, scope(isLocal));
+        }
     }
 
     /** As {@code set_config} does: the rest of its statement may still fail, and undo it. */
@@ -111,6 +159,7 @@ final class SettingStatements {
 
     /** To be called before each statement of the session. */
     void statementBegins() {
+        variables.transactionIs(status());
         if (transaction.open().isPresent()) {
             variables.transactionRunsAt(transaction.isolation(), transaction.priority());
         } else {
@@ -142,12 +191,40 @@ final class SettingStatements {
             Statement.ShowVariable show, SessionVariables variables, WorkCounters work) {
         if (show.variable().isEmpty()) {
             List<Row> rows = new ArrayList<>();
-            variables.all().forEach((name, value) -> rows.add(Row.of(name, value)));
+            variables.described().forEach(one -> rows.add(Row.of(one.name(), one.value())));
             return result(List.of("variable", "value"), rows, work);
         }
         Name name = show.variable().get();
         String value = variables.value(name);
         return result(List.of(name.text().toLowerCase(Locale.ROOT)), List.of(Row.of(value)), work);
+    }
+
+    StatementResult show(Statement.ShowStatus show, WorkCounters work) {
+        if (show == Statement.ShowStatus.TRANSACTION) {
+            return result(List.of("TRANSACTION STATUS"), List.of(Row.of(status())), work);
+        }
+        List<Object[]> rows = new ArrayList<>();
+        transaction
+                .savepoints()
+                .forEach(saved -> rows.add(new Object[] {saved.name(), rows.isEmpty()}));
+        return StatementResult.rows(
+                List.of(
+                        new ResultColumn("savepoint_name", SqlType.STRING),
+                        new ResultColumn("is_initial_savepoint", SqlType.BOOL)),
+                rows,
+                "SHOW",
+                work);
+    }
+
+    private String status() {
+        return switch (transaction.state()) {
+            case IDLE, CLOSED -> "NoTxn";
+            case ABORTED -> "Aborted";
+            case IN_TRANSACTION ->
+                transaction.isOfBatch()
+                        ? "NoTxn"
+                        : transaction.isCommitted() ? "CommitWait" : "Open";
+        };
     }
 
     private static StatementResult result(List<String> names, List<Row> rows, WorkCounters work) {

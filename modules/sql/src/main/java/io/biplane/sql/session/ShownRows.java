@@ -12,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -28,8 +27,8 @@ final class ShownRows {
     private ShownRows() {}
 
     /** @param run gives the result of a statement in brackets */
-    static Promise<Statement.Select> prepend(
-            Statement.Select query,
+    static Promise<Statement.Plannable> prepend(
+            Statement.Plannable query,
             List<Query.Shown> sources,
             Function<Statement, Promise<StatementResult>> run) {
         TreeMap<String, Query.Shown> distinct = new TreeMap<>();
@@ -38,10 +37,30 @@ final class ShownRows {
                         List.copyOf(distinct.values()),
                         source ->
                                 run.apply(source.statement()).map(result -> table(source, result)))
-                .map(tables -> new Statement.Select(
+                .map(tables -> with(tables, query));
+    }
+
+    private static Statement.Plannable with(
+            List<Query.CommonTable> tables, Statement.Plannable statement) {
+        Stream<Statement.WithPart> parts = tables.stream()
+                .map(table -> new Statement.WithPart(table.name(), table.columns(), table.query()));
+        return switch (statement) {
+            case Statement.Select query ->
+                new Statement.Select(
                         Stream.concat(tables.stream(), query.with().stream()).toList(),
                         query.body(),
-                        query.ordering()));
+                        query.ordering());
+            case Statement.WithChanges with ->
+                new Statement.WithChanges(
+                        with.isRecursive(),
+                        Stream.concat(parts, with.parts().stream()).toList(),
+                        with.body());
+            case Statement.Insert _,
+                    Statement.Update _,
+                    Statement.Delete _,
+                    Statement.SplitPoints _ ->
+                new Statement.WithChanges(false, parts.toList(), statement);
+        };
     }
 
     /**
@@ -73,11 +92,12 @@ final class ShownRows {
 
     private static Expr literal(Object value, ResultColumn column, int at) {
         Kind kind = column.type().kind();
+        String name = kind.sqlName();
         return new Expr.Cast(
                 value == Null.NULL
                         ? new Expr.NullLiteral(at)
                         : new Expr.StringLiteral(kind.format(value), at),
-                new Expr.TypeName(kind.name().toLowerCase(Locale.ROOT), List.of(), false, at),
+                new Expr.TypeName(name.replace("[]", ""), List.of(), name.endsWith("[]"), at),
                 at);
     }
 }

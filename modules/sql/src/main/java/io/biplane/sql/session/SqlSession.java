@@ -4,6 +4,7 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.ast.AlterSessionDefault;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
@@ -27,6 +28,7 @@ import io.biplane.sql.parse.SqlScript;
 import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextStyle;
+import io.biplane.sql.variable.SessionDefaults;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.ArrayList;
@@ -74,6 +76,7 @@ public final class SqlSession {
     private final Authorizer authorizer;
     private final StatementBounds bounds;
     private final SessionEvents events;
+    private final LoginDefaults loginDefaults;
     private final List<Notice> notices = new ArrayList<>();
     private boolean isBusy;
     private final TransactionDeadline deadline;
@@ -113,6 +116,7 @@ public final class SqlSession {
         }
         this.deadline = new TransactionDeadline(transaction, variables, server.environment());
         variables.nodeId(server.environment().nodeId());
+        this.loginDefaults = new LoginDefaults(variables);
         this.controlPlane = ports.controlPlane();
         this.authorizer = new Authorizer(user, controlPlane, view::path, bounds);
         this.runner = new StatementRunner(server, ports, transaction, view, bounds, authorizer);
@@ -183,6 +187,8 @@ public final class SqlSession {
             case Statement.ShowVariable show ->
                 Promise.ready(
                         StatementRunner.described(SettingStatements.show(show, variables, work)));
+            case Statement.ShowStatus show ->
+                Promise.ready(StatementRunner.described(settings.show(show, work)));
             case Statement.Execute execute -> {
                 PreparedStatements.Prepared inner =
                         this.prepared.find(execute.name().text(), execute.name().position());
@@ -343,6 +349,7 @@ public final class SqlSession {
 
     private void checkUsable(PreparedStatements.Prepared statement) {
         if (!statement.isTransactionEnd()
+                && !(statement.parsed().statement() instanceof Statement.ShowStatus)
                 && !(statement.isRollbackTo() && !transaction.isCommitted())) {
             transaction.checkUsable();
         }
@@ -384,6 +391,16 @@ public final class SqlSession {
     /** Sets a start-up option, to which RESET goes back; fails with 42704, 22023, 55P02. */
     public void setVariable(String name, String value) {
         variables.setDefault(new Name(name, 0), value);
+        loginDefaults.onOption(name);
+    }
+
+    /**
+     * Sets what the server knows of the session, after the cluster's defaults and before the
+     * client's options.
+     */
+    public void logIn(SessionDefaults defaults, String sessionId, String locality) {
+        variables.identify(sessionId, locality);
+        loginDefaults.begin(defaults);
     }
 
     /**
@@ -427,10 +444,15 @@ public final class SqlSession {
         notices.clear();
         view.beginStatement();
         settings.statementBegins();
+        authorizer.actAs(variables.user());
         deadline.statementBegins(view.statementStartMicros());
         bounds.begin(
                 variables.workmemBytes(), TimeUnit.MILLISECONDS.toNanos(statementTimeoutMillis()));
-        return Promise.of(start::run)
+        return Promise.of(() -> loginDefaults.isPending()
+                        ? loginDefaults
+                                .finish(name -> runner.database(name, work))
+                                .andThen(start::run)
+                        : start.run())
                 .recover(SqlError.class, error -> {
                     transaction.statementFailed();
                     return Promise.ready(StatementResult.failed(deadline.explain(error), work));
@@ -511,6 +533,8 @@ public final class SqlSession {
             case Statement.PoolReset reset -> {
                 if (reset == Statement.PoolReset.CLOSE_ALL) {
                     view.cursors().closeAll();
+                } else if (reset == Statement.PoolReset.SESSION_AUTHORIZATION) {
+                    settings.resetRole(false);
                 }
                 yield Promise.ready(StatementResult.done(reset.tag(), work));
             }
@@ -522,6 +546,8 @@ public final class SqlSession {
             case Statement.Setting setting -> set(setting, work);
             case Statement.ShowVariable show ->
                 Promise.ready(SettingStatements.show(show, variables, work));
+            case Statement.ShowStatus show -> Promise.ready(settings.show(show, work));
+            case AlterSessionDefault alter -> alterDefault(alter, work);
             case ControlStatement control -> {
                 injectRetryError();
                 if (control.isChange()) {
@@ -572,6 +598,13 @@ public final class SqlSession {
             return runner.readAt(set.modes().asOf().get(), work)
                     .map(moved -> settings.set(set, work));
         }
+        Optional<Statement.SetVariable> role = SettingStatements.ofRole(statement);
+        if (role.isPresent()) {
+            return authorizer.users().map(users -> settings.setRole(role.get(), users, work));
+        }
+        if (statement instanceof Statement.SetVariable set && set.value().isPresent()) {
+            checkEffect(set.variable(), set.value().get());
+        }
         Optional<Name> database = SettingStatements.chosenDatabase(statement);
         return database.isPresent()
                 ? runner.database(database.get(), work).map(found -> settings.set(statement, work))
@@ -590,6 +623,25 @@ public final class SqlSession {
                 Notice.Severity.WARNING,
                 SqlError.of(
                         SqlState.NO_ACTIVE_TRANSACTION, "there is no transaction in progress")));
+    }
+
+    /** Fails for a wrong value, and gives notice of a variable that nothing reads. */
+    private void checkEffect(Name variable, String value) {
+        SessionVariables.normalized(variable, value);
+        if (SessionVariables.isIgnored(variable)) {
+            notices.add(Notice.withoutEffect(variable.text()));
+        }
+    }
+
+    private Promise<StatementResult> alterDefault(AlterSessionDefault alter, WorkCounters work) {
+        alter.variable()
+                .ifPresent(
+                        variable -> alter.value().ifPresent(value -> checkEffect(variable, value)));
+        transaction.endIfUntouched();
+        return alter.database()
+                .map(name -> runner.database(name, work).map(found -> alter.in(found.id())))
+                .orElseGet(() -> Promise.ready(alter))
+                .flatMap(resolved -> events.after(resolved, runner.control(resolved, work)));
     }
 
     private Promise<StatementResult> endTransaction(Statement statement, WorkCounters work) {
@@ -729,6 +781,7 @@ public final class SqlSession {
                         SqlState.ACTIVE_TRANSACTION,
                         "DISCARD ALL cannot run inside a transaction block");
             }
+            settings.resetRole(false);
             settings.set(Statement.ResetAll.RESET_ALL, work);
             prepared.deallocate(new Statement.Deallocate(Optional.empty()));
             view.cursors().closeAll();

@@ -18,7 +18,6 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.ast.TableChange;
-import io.biplane.sql.ast.UserStatement;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
@@ -37,6 +36,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.parse.ParsedStatement;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.plan.Explain;
 import io.biplane.sql.plan.PlanStatistics;
@@ -104,9 +104,9 @@ final class StatementRunner {
                     .flatMap(moved -> run(prepared, parameters, work));
         }
         return switch (statement) {
-            case Statement.Select select
+            case Statement.Plannable plannable
             when !prepared.parsed().shown().isEmpty() ->
-                withShown(select, prepared, true, work)
+                withShown(plannable, prepared, true, work)
                         .flatMap(request -> queries.run(request, parameters, work));
             case Statement.Plannable plannable ->
                 queries.run(request(plannable, prepared), parameters, work);
@@ -146,16 +146,15 @@ final class StatementRunner {
                 yield queries.run(request(cancel.ids(), prepared), parameters, work)
                         .flatMap(ids -> runner.cancel(cancel, ids, work));
             }
-            case ObjectStatement.CreateTableAs create -> {
-                PlanSource.Request request = request(create.query(), prepared);
-                yield create.hasData()
-                        ? queries.run(request, parameters, work)
-                                .flatMap(result ->
-                                        schema.copy(create, result.columns(), result.rows(), work))
-                        : plan(request, work)
-                                .flatMap(plan ->
-                                        schema.copy(create, plan.columns(), List.of(), work));
-            }
+            case ObjectStatement.CreateTableAs create ->
+                withShown(create.query(), prepared, true, work)
+                        .flatMap(request -> create.hasData()
+                                ? queries.run(request, parameters, work)
+                                        .flatMap(result -> schema.copy(
+                                                create, result.columns(), result.rows(), work))
+                                : plan(request, work)
+                                        .flatMap(plan -> schema.copy(
+                                                create, plan.columns(), List.of(), work)));
             case Statement _
             when !parameters.isEmpty() ->
                 throw new SqlException(
@@ -208,7 +207,7 @@ final class StatementRunner {
      * @param needsRows false if only the columns matter
      */
     private Promise<PlanSource.Request> withShown(
-            Statement.Select query,
+            Statement.Plannable query,
             PreparedStatements.Prepared prepared,
             boolean needsRows,
             WorkCounters work) {
@@ -243,15 +242,22 @@ final class StatementRunner {
         }
         if (asOf.isPresent()) {
             throw SqlError.unsupported(
-                            (show instanceof UserStatement ? "SHOW USERS" : "SHOW VIRTUAL CLUSTER")
-                                    + " with AS OF SYSTEM TIME",
-                            "Leave the clause out.",
-                            1)
+                            "SHOW as a table with AS OF SYSTEM TIME", "Leave the clause out.", 1)
                     .toException();
         }
-        return show instanceof RecoveryStatement recovery
-                ? recovery(recovery, work)
-                : control((ControlStatement) show, work);
+        PreparedStatements.Prepared alone = PreparedStatements.Prepared.direct(
+                Unparser.unparse(show), new ParsedStatement(show, 0, 0, "", List.of()));
+        return switch (show) {
+            case Statement.ShowVariable all ->
+                Promise.ready(SettingStatements.show(all, variables, work));
+            case Statement.ShowStatus status -> Promise.ready(view.settings().show(status, work));
+            case ControlStatement control -> control(control, work);
+            case Statement _ when needsRows -> run(alone, List.of(), work);
+            case Statement _ ->
+                describe(alone, work)
+                        .map(described ->
+                                StatementResult.rows(described.columns(), List.of(), "SHOW", work));
+        };
     }
 
     private PlanSource.Request request(
@@ -444,7 +450,8 @@ final class StatementRunner {
         return switch (statement) {
             case Statement.Explain explain -> describe(explain, prepared, work);
             case ObjectStatement.CreateTableAs create ->
-                unchecked(request(create.query(), prepared), work)
+                withShown(create.query(), prepared, false, work)
+                        .flatMap(request -> unchecked(request, work))
                         .map(compiled -> new StatementDescription(
                                 compiled.plan().parameterTypes(), List.of()));
             case Statement.Schema look
@@ -476,11 +483,9 @@ final class StatementRunner {
                                 compiled.plan().parameterTypes(), List.of()));
             case StatusStatement.AlterNodes alter ->
                 Promise.ready(new StatementDescription(List.of(), StatusRunner.columns(alter)));
-            case Statement.Select select
-            when !prepared.parsed().shown().isEmpty() ->
-                withShown(select, prepared, false, work)
+            case Statement.Plannable plannable ->
+                withShown(plannable, prepared, false, work)
                         .flatMap(request -> describe(request, work));
-            case Statement.Plannable plannable -> describe(request(plannable, prepared), work);
             case Statement.Session _, Statement.Schema _, ControlStatement _ ->
                 Promise.ready(StatementDescription.EMPTY);
         };

@@ -18,6 +18,8 @@ public final class TypeNames {
             "box2d",
             "geography",
             "geometry",
+            "tsquery",
+            "tsvector",
             "inet",
             "serial",
             "serial2",

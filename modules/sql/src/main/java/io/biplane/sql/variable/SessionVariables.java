@@ -5,6 +5,7 @@ import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.plan.Distribution;
@@ -56,14 +57,17 @@ public final class SessionVariables {
     /** Whether all of {@code crdb_internal} and {@code system} may be read. */
     public static final String UNSAFE_INTERNALS = "allow_unsafe_internals";
 
+    /** The role that SET ROLE has chosen, or {@link #NO_ROLE}. */
+    public static final String ROLE = "role";
+
+    public static final String NO_ROLE = "none";
+
     /** The name of the current database. */
     public static final String DATABASE = "database";
 
-    /** @param words what may be chosen from, for {@link VariableType#WORD} */
-    private record Variable(String initialValue, VariableType type, List<String> words) {}
-
     /** What every statement asks for, as it is used. */
     private record Used(
+            String user,
             String database,
             String searchPath,
             Distribution.Mode distributionMode,
@@ -81,6 +85,7 @@ public final class SessionVariables {
     private record Outcomes(TreeMap<String, String> before, TreeMap<String, String> after) {}
 
     private static final SortedMap<String, Variable> KNOWN = known();
+
     /** What {@link TextSettings} are made of. */
     private static final List<String> TEXT =
             List.of("bytea_output", "datestyle", "extra_float_digits", "intervalstyle", "timezone");
@@ -109,7 +114,6 @@ public final class SessionVariables {
      * set them at the beginning of each session.
      */
     private static SortedMap<String, Variable> known() {
-        TreeMap<String, Variable> known = new TreeMap<>();
         List<String> table = List.of(
                 "allow_unsafe_internals|on|BOOLEAN",
                 "application_name||TEXT",
@@ -140,18 +144,21 @@ public final class SessionVariables {
                 "integer_datetimes|on|READ_ONLY",
                 "intervalstyle|postgres|WORD|postgres,postgres_verbose,sql_standard,iso_8601",
                 "is_superuser|on|READ_ONLY",
+                "locality||READ_ONLY",
                 "lock_timeout|0|DURATION",
                 "max_identifier_length|63|READ_ONLY",
                 "max_index_keys|32|READ_ONLY",
                 "multiple_active_portals_enabled|off|BOOLEAN",
                 "node_id||READ_ONLY",
                 "password_encryption|scram-sha-256|WORD|scram-sha-256",
+                "role|none|ROLE",
                 "row_security|off|BOOLEAN",
                 "search_path|\"$user\", public|TEXT",
                 "server_encoding|UTF8|READ_ONLY",
                 "server_version|13.0.0|READ_ONLY",
                 "server_version_num|130000|READ_ONLY",
                 "session_authorization||READ_ONLY",
+                "session_id||READ_ONLY",
                 "session_user||READ_ONLY",
                 "sql_safe_updates|off|BOOLEAN",
                 "standard_conforming_strings|on|WORD|on",
@@ -162,14 +169,10 @@ public final class SessionVariables {
                 "transaction_priority|normal|WORD|low,normal,high",
                 "transaction_read_only|off|BOOLEAN",
                 "transaction_timeout|0|DURATION",
+                "transaction_status|NoTxn|READ_ONLY",
                 "virtual_cluster_name||READ_ONLY",
                 "xmloption|content|WORD|content,document");
-        for (String line : table) {
-            String[] cells = line.split("\\|", -1);
-            List<String> words = cells.length == 4 ? List.of(cells[3].split(",")) : List.of();
-            known.put(cells[0], new Variable(cells[1], VariableType.valueOf(cells[2]), words));
-        }
-        return Collections.unmodifiableSortedMap(known);
+        return Variable.parse(table);
     }
 
     /** The value of a known variable. */
@@ -180,10 +183,7 @@ public final class SessionVariables {
 
     public String value(Name name) {
         String value = values.get(name.text().toLowerCase(Locale.ROOT));
-        if (value == null) {
-            throw unknown(name);
-        }
-        return value;
+        return value == null ? variable(name).initialValue() : value;
     }
 
     private Used used(TextSettings text) {
@@ -191,6 +191,7 @@ public final class SessionVariables {
                 Distribution.Mode.valueOf(value("distsql").toUpperCase(Locale.ROOT));
         boolean usesFollowerReads = isOn("default_transaction_use_follower_reads");
         return new Used(
+                value(value(ROLE).equals(NO_ROLE) ? "session_user" : ROLE),
                 value(DATABASE),
                 value("search_path"),
                 // Other instances know how text is written as long as nobody has changed that.
@@ -227,6 +228,11 @@ public final class SessionVariables {
 
     public long number(String name) {
         return Long.parseLong(value(name));
+    }
+
+    /** The current user: the session's, or the role that it has set. */
+    public String user() {
+        return used.user();
     }
 
     /** The name of the current database, which may not exist. */
@@ -307,7 +313,7 @@ public final class SessionVariables {
         return used.text();
     }
 
-    /** All variables by name. */
+    /** The variables by name, without those that nothing reads and nobody has set. */
     public SortedMap<String, String> all() {
         return Collections.unmodifiableSortedMap(values);
     }
@@ -315,7 +321,11 @@ public final class SessionVariables {
     /** All variables with what can be done with them. */
     public List<SessionFacts.Variable> described() {
         List<SessionFacts.Variable> all = new ArrayList<>();
-        KNOWN.forEach((name, variable) -> {
+        TreeMap<String, Variable> documented = new TreeMap<>();
+        documented.putAll(UnusedVariables.IGNORED);
+        documented.putAll(UnusedVariables.FIXED);
+        documented.putAll(KNOWN);
+        documented.forEach((name, variable) -> {
             boolean isReadOnly = variable.type() == VariableType.READ_ONLY;
             all.add(new SessionFacts.Variable(
                     name,
@@ -346,13 +356,39 @@ public final class SessionVariables {
         isAutocommitChosen = wasChosen;
     }
 
-    /** Everything that can be set is as it was in the beginning. */
+    /** Everything that can be set, except the role, is as it was in the beginning. */
     public void resetAll(Scope scope) {
-        KNOWN.forEach((name, variable) -> {
-            if (variable.type() != VariableType.READ_ONLY) {
-                reset(new Name(name, 0), scope);
+        for (String key : List.copyOf(values.keySet())) {
+            Name name = new Name(key, 0);
+            if (variable(name).type() != VariableType.READ_ONLY && !key.equals(ROLE)) {
+                reset(name, scope);
             }
-        });
+        }
+    }
+
+    /** Whether a variable can be set and has no effect. */
+    public static boolean isIgnored(Name name) {
+        return !KNOWN.containsKey(key(name)) && UnusedVariables.IGNORED.containsKey(key(name));
+    }
+
+    /** A value as it is kept; fails as SET does. */
+    public static String normalized(Name name, String value) {
+        Variable variable = variable(name);
+        String kept = variable.type().normalized(name, variable.words(), value);
+        if (!KNOWN.containsKey(key(name))
+                && UnusedVariables.FIXED.containsKey(key(name))
+                && !kept.equals(variable.initialValue())) {
+            throw Unsupported.VARIABLE
+                    .at(name.position(), key(name) + " = " + kept)
+                    .toException();
+        }
+        return kept;
+    }
+
+    /** SET ROLE, which the caller has authorized. */
+    public void setRole(String role, boolean isAdmin, Scope scope) {
+        put("is_superuser", isAdmin ? "on" : "off", scope);
+        put(ROLE, role, scope);
     }
 
     public void set(Name name, String value) {
@@ -360,16 +396,18 @@ public final class SessionVariables {
     }
 
     public void set(Name name, String value, Scope scope) {
-        Variable variable = variable(name);
-        String kept = variable.type().normalized(name, variable.words(), value);
+        put(key(name), normalized(name, value), scope);
+    }
+
+    private void put(String key, String kept, Scope scope) {
         if (scope != Scope.SESSION && outcomes.isEmpty()) {
             outcomes = Optional.of(new Outcomes(new TreeMap<>(values), new TreeMap<>(values)));
         }
         if (scope == Scope.SESSION_IN_TRANSACTION) {
-            outcomes.orElseThrow().after().put(key(name), kept);
+            outcomes.orElseThrow().after().put(key, kept);
         }
-        values.put(key(name), kept);
-        isAutocommitChosen |= key(name).equals(AUTOCOMMIT_BEFORE_DDL);
+        values.put(key, kept);
+        isAutocommitChosen |= key.equals(AUTOCOMMIT_BEFORE_DDL);
         used = used(text());
     }
 
@@ -397,6 +435,17 @@ public final class SessionVariables {
     /** Sets {@code crdb_version}, in which drivers look for a release such as {@code v25.2.0}. */
     public void release(String release) {
         values.put("crdb_version", "CockroachDB " + release + " (simulated by Biplane)");
+    }
+
+    /** Sets {@code session_id} and {@code locality}. */
+    public void identify(String sessionId, String locality) {
+        values.put("session_id", sessionId);
+        values.put("locality", locality);
+    }
+
+    /** What {@code transaction_status} shows until the next call. */
+    public void transactionIs(String status) {
+        values.put("transaction_status", status);
     }
 
     /** Sets {@code node_id}. */
@@ -431,6 +480,10 @@ public final class SessionVariables {
 
     private static Variable variable(Name name) {
         Variable variable = KNOWN.get(key(name));
+        if (variable == null) {
+            variable = UnusedVariables.IGNORED.getOrDefault(
+                    key(name), UnusedVariables.FIXED.get(key(name)));
+        }
         if (variable == null) {
             throw unknown(name);
         }

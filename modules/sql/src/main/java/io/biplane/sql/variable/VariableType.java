@@ -14,6 +14,8 @@ import java.util.Locale;
 /** What a variable takes, and how it is kept. */
 enum VariableType {
     READ_ONLY("string"),
+    /** Needs an authorization, which only SET ROLE has. */
+    ROLE("string"),
     TEXT("string"),
     BOOLEAN("bool"),
     NUMBER("integer"),
@@ -48,6 +50,12 @@ enum VariableType {
                         SqlState.CANT_CHANGE_RUNTIME_PARAM,
                         "parameter \"" + variable.text() + "\" cannot be changed",
                         variable.position());
+            case ROLE ->
+                throw SqlError.unsupported(
+                                "setting the role in this way",
+                                "Use SET ROLE.",
+                                variable.position())
+                        .toException();
             case TEXT -> value;
             case BOOLEAN ->
                 switch (lower) {

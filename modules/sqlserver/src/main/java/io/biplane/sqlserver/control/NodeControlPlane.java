@@ -46,7 +46,7 @@ import java.util.function.Supplier;
  */
 public final class NodeControlPlane
         implements ControlPlane, ControlStatement.Handler<Promise<ControlReply>> {
-    private final ControlContext context;
+    private ControlContext context;
     private final Supplier<Promise<Long>> userCheck;
     private final Function<ControlContext, RecoveryPort> recovery;
     private final Runnable onSchemaWait;
@@ -140,6 +140,11 @@ public final class NodeControlPlane
     @Override
     public DroppedData droppedData() {
         return new GcJobs(context);
+    }
+
+    @Override
+    public void actAs(String user) {
+        context = context.as(user);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.ast.AlterSessionDefault;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.SystemGrantStatement;
 import io.biplane.sql.ast.UserStatement;
@@ -12,9 +13,12 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.user.ScramVerifier;
+import io.biplane.sql.variable.SessionDefaults;
+import io.biplane.sql.variable.SessionVariables;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.cost.LoginCosts;
 import io.biplane.sqlserver.job.DroppedOwners;
@@ -28,6 +32,7 @@ import io.biplane.sqlserver.system.UserDirectory;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -60,7 +65,7 @@ final class UserStatements {
                 UserDirectory.read(context.kv(), context.server().tenant())
                         .map(UserStatements::shown);
             case UserStatement.CreateUser create ->
-                change(context, (rows, stored) -> create(context, rows, stored.users(), create));
+                change(context, (rows, stored) -> create(context, rows, stored, create));
             case UserStatement.AlterUser alter ->
                 change(context, (rows, stored) -> alter(context, rows, stored, alter));
             // Servers learn from their next read that the user's sessions have to end.
@@ -75,6 +80,9 @@ final class UserStatements {
                 change(context, (rows, stored) -> changeMembers(context, rows, stored, members))
                         .flatMap(done ->
                                 members.isGrant() ? Promise.ready(done) : awaitServers(context));
+            case AlterSessionDefault alter ->
+                change(context, (rows, stored) -> alterDefault(context, rows, stored, alter))
+                        .andThen(() -> awaitServers(context));
             case SystemGrantStatement grants -> SystemGrants.run(context, grants);
         };
     }
@@ -138,10 +146,10 @@ final class UserStatements {
     private static void create(
             ControlContext context,
             KvTransaction rows,
-            TreeMap<String, UserRecord> users,
+            UserDirectory.Stored stored,
             UserStatement.CreateUser create) {
         Name name = create.name();
-        if (users.containsKey(name.text())) {
+        if (stored.users().containsKey(name.text())) {
             if (create.isIfNotExists()) {
                 return;
             }
@@ -159,11 +167,45 @@ final class UserStatements {
         UserRecord plain = new UserRecord(name.text(), UserRecord.NO_PASSWORD, List.of());
         String id =
                 Long.toHexString(context.server().services().random("user-ids").nextLong());
+        UserRow row = new UserRow(credential(context, create.options(), plain), id);
         put(
                 context,
                 rows,
                 name.text(),
-                new UserRow(credential(context, create.options(), plain), id));
+                stored.everyone().defaults().entries().isEmpty() ? row : row.revised());
+    }
+
+    private static void alterDefault(
+            ControlContext context,
+            KvTransaction rows,
+            UserDirectory.Stored stored,
+            AlterSessionDefault alter) {
+        if (alter.role().isPresent()
+                && find(stored.users(), alter.role().get(), alter.isIfExists()).isEmpty()) {
+            return;
+        }
+        Name role = alter.role().orElse(new Name(GrantChange.PUBLIC, 0));
+        if (Principal.isBuiltIn(role.text())) {
+            throw new SqlException(
+                    SqlState.INSUFFICIENT_PRIVILEGE,
+                    "cannot edit " + role.text() + " role",
+                    role.position());
+        }
+        Optional<String> variable =
+                alter.variable().map(name -> name.text().toLowerCase(Locale.ROOT));
+        if (variable.equals(Optional.of(SessionVariables.DATABASE))) {
+            throw new SqlException(
+                    SqlState.CANT_CHANGE_RUNTIME_PARAM, "parameter \"database\" cannot be changed");
+        }
+        UserRow row = alter.role().isEmpty() ? stored.everyone() : stored.rows().get(role.text());
+        SessionDefaults others = row.defaults().without(alter.databaseId(), variable);
+        SessionDefaults next = alter.value()
+                .map(value -> others.with(new SessionDefaults.Entry(
+                        alter.databaseId(), variable.orElseThrow(), value)))
+                .orElse(others);
+        // The revision makes logins read the defaults.
+        revise(context, rows, stored, List.of(role));
+        put(context, rows, role.text(), row.with(next).revised());
     }
 
     private static void alter(

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.record;
 
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.PrivilegeSet;
+import io.biplane.sql.variable.SessionDefaults;
 
 import java.util.List;
 
@@ -14,6 +15,7 @@ import java.util.List;
  * @param roles these, and all that they belong to in turn
  * @param privileges its system privileges, with those of its roles and of public
  * @param revision that of its {@link UserRow}
+ * @param defaults those of all users, and its own; none for root
  */
 public record UserRecord(
         String name,
@@ -22,7 +24,8 @@ public record UserRecord(
         List<String> memberOf,
         List<String> roles,
         PrivilegeSet privileges,
-        long revision) {
+        long revision,
+        SessionDefaults defaults) {
     /** Nothing has to be proven: {@code root}, until it has a password. */
     public static final String TRUSTED = "";
     /** It has no password, so nobody can log in as it. */
@@ -43,7 +46,7 @@ public record UserRecord(
 
     /** One whose roles belong to no others. */
     public UserRecord(String name, String credential, List<String> memberOf) {
-        this(name, "", credential, memberOf, memberOf, PrivilegeSet.NONE, 0);
+        this(name, "", credential, memberOf, memberOf, PrivilegeSet.NONE, 0, SessionDefaults.NONE);
     }
 
     public boolean canLogin() {

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.record;
 
 import io.biplane.sql.privilege.PrivilegeSet;
+import io.biplane.sql.variable.SessionDefaults;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -11,35 +12,50 @@ import java.util.List;
  *
  * @param privileges the system privileges granted to the user itself
  * @param revision grows when the user loses a role, so that servers that poll the row drop the
- *     roles that they have cached
+ *     roles that they have cached. It is above 0 if session defaults may apply to the user
+ * @param defaults its own; in the row of public, those of all users
  */
 @NullMarked
-public record UserRow(String credential, String id, PrivilegeSet privileges, long revision) {
+public record UserRow(
+        String credential,
+        String id,
+        PrivilegeSet privileges,
+        long revision,
+        SessionDefaults defaults) {
     private static final int FORMAT = 1;
 
     /** A new user. */
     public UserRow(String credential, String id) {
-        this(credential, id, PrivilegeSet.NONE, 0);
+        this(credential, id, PrivilegeSet.NONE, 0, SessionDefaults.NONE);
     }
 
     public UserRow with(PrivilegeSet next) {
-        return new UserRow(credential, id, next, revision);
+        return new UserRow(credential, id, next, revision, defaults);
+    }
+
+    public UserRow with(SessionDefaults next) {
+        return new UserRow(credential, id, privileges, revision, next);
     }
 
     public UserRow withCredential(String next) {
-        return new UserRow(next, id, privileges, revision);
+        return new UserRow(next, id, privileges, revision, defaults);
     }
 
     public UserRow revised() {
-        return new UserRow(credential, id, privileges, revision + 1);
+        return new UserRow(credential, id, privileges, revision + 1, defaults);
     }
 
     public byte[] encode() {
         return RowCodec.encode(
                 FORMAT,
-                privileges.isEmpty() && revision == 0
+                privileges.isEmpty() && revision == 0 && defaults.entries().isEmpty()
                         ? List.of(credential, id)
-                        : List.of(credential, id, privileges.stored(), Long.toString(revision)));
+                        : List.of(
+                                credential,
+                                id,
+                                privileges.stored(),
+                                Long.toString(revision),
+                                defaults.stored()));
     }
 
     /** Reads a row. That of root, which is never dropped, may have no id. */
@@ -50,7 +66,8 @@ public record UserRow(String credential, String id, PrivilegeSet privileges, lon
                         cells.get(0),
                         cells.get(1),
                         PrivilegeSet.parse(cells.get(2)),
-                        Long.parseLong(cells.get(3)))
+                        Long.parseLong(cells.get(3)),
+                        SessionDefaults.parse(cells.size() > 4 ? cells.get(4) : ""))
                 : new UserRow(cells.get(0), cells.size() > 1 ? cells.get(1) : "");
     }
 }

@@ -45,6 +45,14 @@ public final class SessionActivity {
         this.startedAtNanos = services.wallNanos();
     }
 
+    String id() {
+        return id;
+    }
+
+    NodeId node() {
+        return node;
+    }
+
     void onOpened(SqlSession opened) {
         session = Optional.of(opened);
     }

@@ -31,6 +31,7 @@ import io.biplane.sql.session.SessionPorts;
 import io.biplane.sql.session.SessionState;
 import io.biplane.sql.session.SqlSession;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sql.variable.SessionDefaults;
 import io.biplane.sql.variable.SessionVariables;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.change.SqlStage;
@@ -99,6 +100,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     public record Client(
             String name,
             String user,
+            SessionDefaults defaults,
             Function<KvPort, Promise<Long>> userCheck,
             ActorRef<SessionProtocol.Event> events,
             Consumer<ActorRef<SessionProtocol.Command>> connected,
@@ -208,6 +210,10 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         services().emit(new SqlServerChange.SessionOpened(setup.server().name(), client.name()));
         log.onConnected(client.activity());
         client.activity().onOpened(session);
+        session.logIn(
+                client.defaults(),
+                client.activity().id(),
+                setup.server().nodes().locality(client.activity().node()).toString());
         timeouts.onRest();
         client.connected().accept(getContext().getSelf());
     }

@@ -7,6 +7,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.PrivilegeSet;
+import io.biplane.sql.variable.SessionDefaults;
 import io.biplane.sqlserver.change.UsersRead;
 import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.record.SystemTables;
@@ -70,7 +71,21 @@ public final class UserDirectory {
                     .map(role -> rows.get(role).privileges())
                     .reduce(row.privileges(), PrivilegeSet::with);
             return new UserRecord(
-                    name, row.id(), row.credential(), memberOf, all, privileges, row.revision());
+                    name,
+                    row.id(),
+                    row.credential(),
+                    memberOf,
+                    all,
+                    privileges,
+                    row.revision(),
+                    name.equals(UserRecord.ROOT)
+                            ? SessionDefaults.NONE
+                            : everyone().defaults().overriddenBy(row.defaults()));
+        }
+
+        /** The row of public, which need not be stored. */
+        public UserRow everyone() {
+            return rows.getOrDefault(GrantChange.PUBLIC, new UserRow(UserRecord.NO_LOGIN, ""));
         }
     }
 

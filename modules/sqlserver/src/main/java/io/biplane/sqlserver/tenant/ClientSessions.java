@@ -9,6 +9,7 @@ import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.user.ScramVerifier;
+import io.biplane.sql.variable.SessionDefaults;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.AuthenticationRules;
@@ -176,22 +177,17 @@ final class ClientSessions {
         Predicate<Map<String, UserRecord>> holds = users ->
                 asked(users, admit.connect().user(), admit.isLocal()).equals(admit.proven());
         if (holds.test(state.users().directory())) {
-            open(admit.connect(), idOf(admit, state.users().directory()));
+            open(admit.connect(), state.users().directory());
             return;
         }
         // A server that has started since may not know its users yet.
         withUsers(admit, users -> {
             if (holds.test(users)) {
-                open(admit.connect(), idOf(admit, users));
+                open(admit.connect(), users);
             } else {
                 refuseUnproven(admit.connect());
             }
         });
-    }
-
-    private static Optional<String> idOf(
-            ConnectProtocol.Admit admit, Map<String, UserRecord> users) {
-        return Optional.ofNullable(users.get(admit.connect().user())).map(UserRecord::id);
     }
 
     private static void refuseUnproven(ConnectProtocol.Connect connect) {
@@ -237,7 +233,11 @@ final class ClientSessions {
         if (!connect.password().isEmpty()) {
             setup.services().charge(setup.costs().login().passwordNanos());
         }
-        open(connect, Optional.empty());
+        if (state.users().mayHaveDefaults(connect.user())) {
+            withUsers(connect, users -> open(connect, users));
+        } else {
+            open(connect, Map.of());
+        }
     }
 
     private boolean isTurnedAway(ConnectProtocol.ToServer request) {
@@ -248,7 +248,8 @@ final class ClientSessions {
         return isDraining;
     }
 
-    private void open(ConnectProtocol.Connect connect, Optional<String> userId) {
+    /** @param users empty if the login has not read them */
+    private void open(ConnectProtocol.Connect connect, Map<String, UserRecord> users) {
         // A drain may have told its sessions while the user was read; it would not tell this one.
         if (isTurnedAway(connect)) {
             return;
@@ -262,6 +263,7 @@ final class ClientSessions {
                             "the maximum number of allowed connections is " + connectionsMax));
             return;
         }
+        Optional<UserRecord> user = Optional.ofNullable(users.get(connect.user()));
         long id = ++lastId;
         SessionActivity activity = new SessionActivity(
                 setup.services(), setup.node(), id, connect.user(), connect.clientName());
@@ -269,7 +271,8 @@ final class ClientSessions {
         SessionActor.Client client = new SessionActor.Client(
                 connect.clientName(),
                 connect.user(),
-                sessionUsers.opened(id, connect.user(), userId),
+                user.map(UserRecord::defaults).orElse(SessionDefaults.NONE),
+                sessionUsers.opened(id, connect.user(), user.map(UserRecord::id)),
                 connect.events(),
                 session -> connect.replyTo()
                         .tell(new ConnectProtocol.Connected(

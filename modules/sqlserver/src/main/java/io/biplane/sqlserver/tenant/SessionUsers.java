@@ -100,7 +100,9 @@ final class SessionUsers {
         /** @param responses to {@link #requests}, in their order */
         void onRead(List<KvResponse> responses) {
             for (int i = 0; i < users.size(); i++) {
-                cache.evictUnless(users.get(i), row(responses.get(i)).map(UserRow::credential));
+                Optional<UserRow> row = row(responses.get(i));
+                cache.evictUnless(users.get(i), row.map(UserRow::credential));
+                cache.onRevision(users.get(i), row.map(UserRow::revision).orElse(0L));
             }
             for (Login login : covered) {
                 if (login.status != Status.DROPPED) {

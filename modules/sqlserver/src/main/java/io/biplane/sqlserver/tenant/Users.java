@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A tenant server's cache of users. It is cold when the server starts, which is part of what a
@@ -23,6 +24,9 @@ final class Users {
     private final TreeMap<String, Optional<String>> verifiers = new TreeMap<>();
     /** All users by name; empty until somebody has asked for them. */
     private SortedMap<String, UserRecord> directory = new TreeMap<>();
+
+    /** Those whose row has had a revision, and who may therefore have session defaults. */
+    private final TreeSet<String> revised = new TreeSet<>();
 
     Users(TenantId tenant) {
         this.tenant = tenant;
@@ -35,9 +39,20 @@ final class Users {
     /** Takes the rows as they were just read, and evicts the cached users that differ from them. */
     void know(SortedMap<String, UserRecord> users) {
         directory = users;
+        users.forEach((name, user) -> onRevision(name, user.revision()));
         for (String user : cached()) {
             evictUnless(user, Optional.ofNullable(users.get(user)).map(UserRecord::credential));
         }
+    }
+
+    void onRevision(String user, long revision) {
+        if (revision > 0) {
+            revised.add(user);
+        }
+    }
+
+    boolean mayHaveDefaults(String user) {
+        return revised.contains(user);
     }
 
     /** The users whose verifier is cached. The server's poll reads their rows. */
@@ -64,11 +79,12 @@ final class Users {
     Promise<Optional<String>> load(KvPort kv, String user) {
         return kv.send(List.of(new KvRequest.Get(SystemTables.user(tenant, user))))
                 .map(reply -> {
-                    Optional<String> verifier = ((KvResponse.Value)
+                    Optional<UserRow> row = ((KvResponse.Value)
                                     KvPort.responses(reply).get(0))
                             .value()
-                            .map(UserRow::decode)
-                            .map(UserRow::credential);
+                            .map(UserRow::decode);
+                    row.ifPresent(found -> onRevision(user, found.revision()));
+                    Optional<String> verifier = row.map(UserRow::credential);
                     if (verifier.isPresent()) {
                         verifiers.put(user, verifier);
                     }
