@@ -92,7 +92,7 @@ final class UnsupportedFeatures {
                     "unique (without index) ",
                     "(?:to|by|for|role|user) (current_user|session_user) ",
                     "(?<=^)table (\\() ",
-                    "(?:into|in) (\\() _ , _ \\) (?=with |as of |$)")
+                    "(?:into|in) (\\() _ , ")
             .map(words -> Pattern.compile("(?<!\\S)" + words))
             .toList();
 

@@ -236,7 +236,7 @@ final class ClientSessions {
         if (state.users().mayHaveDefaults(connect.user())) {
             withUsers(connect, users -> open(connect, users));
         } else {
-            open(connect, Map.of());
+            open(connect, new TreeMap<>());
         }
     }
 
