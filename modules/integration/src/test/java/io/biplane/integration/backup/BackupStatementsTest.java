@@ -7,6 +7,8 @@ import io.biplane.integration.fixture.TestCluster;
 import io.biplane.testbed.cluster.ClusterConfig;
 import io.biplane.testbed.cluster.NodeConfig;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
+import io.biplane.testbed.schema.IndexCheck;
+import io.biplane.testbed.verdict.Finding;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /** What BACKUP, RESTORE and SHOW BACKUP do when nothing fails. */
@@ -51,6 +54,34 @@ class BackupStatementsTest extends BackupCluster {
         assertThat(test.error("main", "INSERT INTO t VALUES (4, 'a')")).startsWith("23505");
         run("main", "CREATE TABLE next (k INT8 PRIMARY KEY)");
         assertThat(table("main", "next")).isEmpty();
+    }
+
+    @Test
+    void when_aTableWithComputedKeysIsRestored_then_itsIndexesAndFingerprintsAreTheSame() {
+        run(
+                "main",
+                "CREATE TABLE t (k INT8, v STRING, j JSONB, n INT8 AS (k + 1) VIRTUAL, PRIMARY KEY (k DESC) USING HASH, UNIQUE INDEX (lower(v)), INVERTED INDEX (j))",
+                "INSERT INTO t (k, v, j) VALUES (1, 'A', '{}'), (2, 'B', '[1]'), (3, NULL, NULL)",
+                "CREATE INDEX ON t (v) USING HASH");
+        List<String> definition = test.rows("main", "SHOW CREATE TABLE t");
+        List<String> fingerprints =
+                test.rows("main", "SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE t");
+
+        run(
+                "main",
+                "BACKUP TABLE t INTO 's3://bucket/c'",
+                "DROP TABLE t",
+                "RESTORE TABLE t FROM " + LATEST);
+
+        assertThat(test.rows("main", "SHOW CREATE TABLE t")).isEqualTo(definition);
+        assertThat(test.rows("main", "SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE t"))
+                .isEqualTo(fingerprints);
+        assertThat(value("main", "UPDATE t SET k = 7 WHERE lower(v) = 'b' RETURNING n", "n"))
+                .isEqualTo("8");
+        assertThat(test.error("main", "INSERT INTO t (k, v) VALUES (4, 'a')")).startsWith("23505");
+        test.runFor(1);
+        assertThat(IndexCheck.of(test.cluster, OptionalLong.empty()).orElseThrow())
+                .isEqualTo(Finding.held("secondary indexes: 2, entries: 6"));
     }
 
     @Test

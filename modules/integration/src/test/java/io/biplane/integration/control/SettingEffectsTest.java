@@ -333,6 +333,18 @@ class SettingEffectsTest {
         }
     }
 
+    @Test
+    void sessions_begin_with_the_settings_integer_types() {
+        try (TestCluster test =
+                TestCluster.up(three(main().with("sql.defaults.default_int_size", "4")
+                        .with("sql.defaults.serial_normalization", "sql_sequence")))) {
+            test.rows("main", "CREATE TABLE s (id SERIAL)");
+            assertThat(test.rows("main", "INSERT INTO s DEFAULT VALUES RETURNING id"))
+                    .containsExactly("[1]");
+            assertThat(test.rows("main", "SHOW COLUMNS FROM s").getFirst()).startsWith("[id, INT4");
+        }
+    }
+
     // ---- the operator's interface
 
     @Test

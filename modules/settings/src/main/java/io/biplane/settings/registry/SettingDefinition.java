@@ -106,6 +106,14 @@ public record SettingDefinition(
     private List<String> words() {
         return switch (name) {
             case SettingNames.DISTSQL -> List.of("off", "auto", "on", "always");
+            case SettingNames.SERIAL ->
+                List.of(
+                        "rowid",
+                        "virtual_sequence",
+                        "sql_sequence",
+                        "sql_sequence_cached",
+                        "unordered_rowid",
+                        "sql_sequence_cached_node");
             case SettingNames.BREAKERS -> List.of("no ranges", "liveness range only", "all ranges");
             case SettingNames.LOAD_REBALANCING -> List.of("off", "leases", "leases and replicas");
             case SettingNames.LOAD_OBJECTIVE -> List.of("qps", "cpu");

@@ -16,6 +16,7 @@ public final class SettingNames {
     public static final String BREAKER_THRESHOLD =
             "kv.replica_circuit_breaker.slow_replication_threshold";
     public static final String DISTSQL = "sql.defaults.distsql";
+    public static final String SERIAL = "sql.defaults.serial_normalization";
     /** Memory of a statement. */
     public static final String WORKMEM = "sql.distsql.temp_storage.workmem";
 

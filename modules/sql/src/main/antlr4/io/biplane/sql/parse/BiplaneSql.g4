@@ -204,7 +204,7 @@ storageParameters : LPAREN storageParameter (COMMA storageParameter)* RPAREN ;
 storageParameter : name (EQ (ON | expr))? ;
 
 tableElement
-    : tableConstraint                             # constraintElement
+    : tableConstraint (NOT valid=IDENTIFIER)?     # constraintElement
     | (UNIQUE | inverted)? INDEX name? indexColumns indexOptions # indexElement
     | FAMILY name? nameList                       # familyElement
     | columnDefinition                            # columnElement

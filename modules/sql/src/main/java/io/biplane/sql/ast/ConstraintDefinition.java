@@ -18,8 +18,22 @@ public sealed interface ConstraintDefinition {
 
     int position();
 
-    record PrimaryKey(Optional<Name> name, List<Name> columns, int position)
-            implements ConstraintDefinition {}
+    /** @param index has no expressions, stored columns or predicate */
+    record PrimaryKey(Statement.IndexDefinition index) implements ConstraintDefinition {
+        @Override
+        public Optional<Name> name() {
+            return index.name();
+        }
+
+        @Override
+        public int position() {
+            return index.position();
+        }
+
+        public List<Name> columns() {
+            return index.columns().stream().map(Statement.IndexColumn::name).toList();
+        }
+    }
 
     /** A unique constraint is its index. */
     record Unique(Statement.IndexDefinition index) implements ConstraintDefinition {

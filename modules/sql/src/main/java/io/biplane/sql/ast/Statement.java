@@ -147,6 +147,7 @@ public sealed interface Statement
                     ShowColumns,
                     ObjectStatement,
                     ShowConstraints,
+                    ShowDefinitions,
                     PrivilegeStatement {}
 
     /**
@@ -161,16 +162,14 @@ public sealed interface Statement
             List<ColumnDefinition> columns,
             List<ConstraintDefinition> constraints,
             List<IndexDefinition> indexes,
-            List<Name> ignored)
+            List<Name> ignored,
+            boolean isSchemaLocked)
             implements Schema {
-        /** The columns of the primary key; none if there is no such constraint. */
-        public List<Name> primaryKey() {
-            for (ConstraintDefinition constraint : constraints) {
-                if (constraint instanceof ConstraintDefinition.PrimaryKey key) {
-                    return key.columns();
-                }
-            }
-            return List.of();
+        public Optional<ConstraintDefinition.PrimaryKey> primaryKey() {
+            return constraints.stream()
+                    .filter(ConstraintDefinition.PrimaryKey.class::isInstance)
+                    .map(ConstraintDefinition.PrimaryKey.class::cast)
+                    .findFirst();
         }
     }
 
@@ -187,9 +186,16 @@ public sealed interface Statement
             List<IndexColumn> columns,
             List<Name> storing,
             Optional<Expr> where,
-            int position) {}
+            IndexOptions options,
+            int position) {
+        public IndexDefinition named(Optional<Name> newName) {
+            return new IndexDefinition(
+                    newName, isUnique, columns, storing, where, options, position);
+        }
+    }
 
-    record IndexColumn(Name name, boolean isDescending) {}
+    /** @param name for an expression, the word that stands for it in a generated index name */
+    record IndexColumn(Name name, Optional<Expr> expression, boolean isDescending) {}
 
     record CreateIndex(boolean isIfNotExists, TableName table, IndexDefinition index)
             implements TableChange {
@@ -212,7 +218,35 @@ public sealed interface Statement
             Expr.TypeName type,
             boolean isNotNull,
             Optional<Expr> defaultValue,
-            Optional<Identity> identity) {}
+            Optional<Identity> identity,
+            Optional<Generation> generation,
+            Optional<Expr> onUpdate,
+            boolean isHidden,
+            Optional<Family> family) {
+        public ColumnDefinition in(Family newFamily) {
+            return new ColumnDefinition(
+                    name,
+                    type,
+                    isNotNull,
+                    defaultValue,
+                    identity,
+                    generation,
+                    onUpdate,
+                    isHidden,
+                    Optional.of(newFamily));
+        }
+    }
+
+    /** {@code AS (expr) STORED | VIRTUAL}. */
+    record Generation(Expr expr, boolean isVirtual) {}
+
+    /**
+     * The FAMILY clause of a column.
+     *
+     * @param mayExist false after CREATE without IF NOT EXISTS
+     * @param mayBeNew true after CREATE
+     */
+    record Family(Name name, boolean mayExist, boolean mayBeNew) {}
 
     /** {@code GENERATED ALWAYS | BY DEFAULT AS IDENTITY}. */
     record Identity(boolean isAlways, List<ObjectStatement.SequenceOption> options, int position) {}

@@ -16,6 +16,7 @@ public sealed interface TableChange extends Statement.Schema
                 TableChange.Alter,
                 TableChange.RenameTable,
                 TableChange.RenameIndex,
+                TableChange.SetIndexHidden,
                 TableChange.Truncate {
     /** The command tag. */
     String tag();
@@ -35,6 +36,14 @@ public sealed interface TableChange extends Statement.Schema
     }
 
     record RenameIndex(boolean isIfExists, IndexName index, Name name) implements TableChange {
+        @Override
+        public String tag() {
+            return "ALTER INDEX";
+        }
+    }
+
+    record SetIndexHidden(boolean isIfExists, IndexName index, boolean isHidden)
+            implements TableChange {
         @Override
         public String tag() {
             return "ALTER INDEX";
@@ -82,7 +91,20 @@ public sealed interface TableChange extends Statement.Schema
 
     record SetType(Name column, Expr.TypeName type, Optional<Expr> using) implements Action {}
 
-    record AddConstraint(ConstraintDefinition constraint, boolean isNotValid) implements Action {}
+    /** ALTER COLUMN of a property that no stored value depends on. */
+    sealed interface SetProperty extends Action {
+        Name column();
+    }
+
+    /** @param value absent for DROP ON UPDATE */
+    record SetOnUpdate(Name column, Optional<Expr> value) implements SetProperty {}
+
+    record SetHidden(Name column, boolean isHidden) implements SetProperty {}
+
+    record DropStored(Name column) implements SetProperty {}
+
+    record AddConstraint(ConstraintDefinition constraint, boolean isNotValid, boolean isIfNotExists)
+            implements Action {}
 
     record DropConstraint(boolean isIfExists, Name constraint, boolean isCascade)
             implements Action {}

@@ -170,11 +170,7 @@ public final class Binder {
                         SqlState.INVALID_OBJECT_DEFINITION,
                         "functions in index predicate must be marked IMMUTABLE")
                 .at(expr.position());
-        if (Scalars.any(
-                stored,
-                node -> node instanceof Scalar.Now
-                        || node instanceof Scalar.RowId
-                        || Evaluator.isOfSession(node))) {
+        if (Scalars.any(stored, Binder::isMutable)) {
             throw mutable.toException();
         }
         // Casts of constants are folded, so their dependence on the session shows only in the
@@ -185,6 +181,18 @@ public final class Binder {
                     .toException();
         }
         return sql;
+    }
+
+    /** Whether a node can give another result for the same row. */
+    static boolean isMutable(Scalar node) {
+        return node instanceof Scalar.Now
+                || node instanceof Scalar.RowId
+                || Evaluator.isOfSession(node);
+    }
+
+    /** The stored ON UPDATE expression of a column that has one. */
+    public static Scalar onUpdate(ColumnDescriptor column) {
+        return columnDefault(column.withDefault(column.onUpdateSql()));
     }
 
     /** An expression without columns and placeholders as a value of {@code type}; for EXECUTE. */

@@ -189,10 +189,7 @@ final class ChangeBinder {
 
     /** An expression that a descriptor holds as text. */
     static Expr parse(String sql) {
-        Statement.Select select =
-                (Statement.Select) SqlParser.parse("SELECT " + sql).statement();
-        Query.Block block = (Query.Block) select.body();
-        return ((Query.Value) block.projection().items().get(0)).expr();
+        return SqlParser.expression(sql);
     }
 
     /** A DEFAULT expression: no columns, assignable to {@code column}. */

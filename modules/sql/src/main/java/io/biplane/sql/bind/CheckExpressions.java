@@ -4,7 +4,6 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.scalar.Scalar;
-import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.typing.Parameters;
 
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** The conditions of CHECK constraints, which descriptors store as canonical text. */
 @NullMarked
@@ -25,17 +23,20 @@ public final class CheckExpressions {
      * In canonical text: a literal, a type or collation, a function's name, or a column as group 1
      * after its qualifiers.
      */
-    private static final Pattern TOKEN = Pattern.compile("x?'[^']*+'|(?:\\bAS |::|COLLATE )(?:"
-            + NAME + "\\.)*+" + NAME + "|" + NAME + "\\(|(?:" + NAME + "\\.)*+(" + NAME + ")");
+    private static final Pattern TOKEN =
+            Pattern.compile("x?'[^']*+'|(?:\\bAS |::|COLLATE )(?:" + NAME + "\\.)*+" + NAME + "|(?:"
+                    + NAME + "\\.)*+" + NAME + "\\(|(?:" + NAME + "\\.)*+(" + NAME + ")");
 
     private CheckExpressions() {}
 
     /** The text to store; 42703, 42804 and the like if the condition does not fit the table. */
     public static String text(Expr condition, TableDescriptor table, TextSettings settings) {
-        return mapColumns(
-                StoredExpressions.text(
-                        condition, settings, (expr, parameters) -> bind(table, expr, parameters)),
-                UnaryOperator.identity());
+        return unqualified(StoredExpressions.text(
+                condition, settings, (expr, parameters) -> bind(table, expr, parameters)));
+    }
+
+    static String unqualified(String sql) {
+        return mapColumns(sql, UnaryOperator.identity());
     }
 
     /** A stored condition over the rows of {@code table}. */
@@ -51,13 +52,7 @@ public final class CheckExpressions {
 
     /** Positions of the columns that a stored condition reads, ascending. */
     public static List<Integer> ordinals(TableDescriptor table, String sql) {
-        Scalar condition = bind(table, sql);
-        return IntStream.range(0, table.columns().size())
-                .filter(ordinal -> Scalars.any(
-                        condition,
-                        node -> node instanceof Scalar.Column column && column.index() == ordinal))
-                .boxed()
-                .toList();
+        return ComputedColumns.inputs(table, bind(table, sql));
     }
 
     /** A stored condition or index predicate after a column has got another name. */

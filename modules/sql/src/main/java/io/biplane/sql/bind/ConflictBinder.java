@@ -83,11 +83,7 @@ final class ConflictBinder {
             return false;
         }
         return target.isEmpty()
-                || (index.columns().stream()
-                                .map(IndexDescriptor.Column::ordinal)
-                                .sorted()
-                                .toList()
-                                .equals(target)
+                || (index.declaredOrdinals().stream().sorted().toList().equals(target)
                         && index.predicateSql()
                                 .map(sql -> known.containsAll(
                                         Scalars.conjuncts(Binder.indexPredicate(table, sql))))

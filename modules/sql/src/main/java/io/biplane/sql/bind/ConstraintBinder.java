@@ -75,7 +75,7 @@ final class ConstraintBinder {
 
     private void schedule(TableDescriptor table, boolean isDelete, List<Integer> ordinals) {
         if (seen.add(new Write(table.id(), isDelete, ordinals))) {
-            todo.add(() -> visit(table, isDelete, ordinals));
+            todo.add(() -> visit(table, isDelete, ComputedColumns.mayChangeWith(table, ordinals)));
         }
     }
 

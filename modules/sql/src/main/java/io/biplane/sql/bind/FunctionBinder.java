@@ -11,6 +11,7 @@ import io.biplane.sql.scalar.ArrayFunctions;
 import io.biplane.sql.scalar.Builtins;
 import io.biplane.sql.scalar.Builtins.Overload;
 import io.biplane.sql.scalar.Function;
+import io.biplane.sql.scalar.KeyFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SetFunction;
@@ -52,6 +53,11 @@ final class FunctionBinder {
                 noArguments(call, new Scalar.Now(SqlType.TIMESTAMPTZ));
             case "current_date" -> noArguments(call, today());
             case "unique_rowid" -> noArguments(call, Scalar.RowId.ROW_ID);
+            case "unordered_unique_rowid" ->
+                noArguments(
+                        call,
+                        new Scalar.Call(KeyFunctions.UNORDERED, List.of(Scalar.RowId.ROW_ID)));
+            case KeyFunctions.DATUMS_TO_BYTES -> datumsToBytes(call);
             case "coalesce", "ifnull" -> new Scalar.Coalesce(sameArguments(call, 1));
             case "greatest" -> extreme(call, 1);
             case "least" -> extreme(call, -1);
@@ -158,6 +164,20 @@ final class FunctionBinder {
                 .orElseThrow(() -> undefined(call, List.of(operand)));
         return aggregates.add(
                 call.isDistinct() ? aggregate.distinct() : aggregate, call.position());
+    }
+
+    private Scalar datumsToBytes(Expr.FunctionCall call) {
+        List<Scalar> arguments = exprs.bind(call.arguments()).stream()
+                .map(one -> one.type().kind() == Kind.UNKNOWN
+                        ? coercion.implicit(one, SqlType.STRING, call.position())
+                                .orElse(one)
+                        : one)
+                .toList();
+        List<Kind> kinds = arguments.stream().map(one -> one.type().kind()).toList();
+        if (!kinds.stream().allMatch(Kind::isIndexable)) {
+            throw undefined(call, arguments);
+        }
+        return new Scalar.Call(KeyFunctions.datumsToBytes(kinds), arguments);
     }
 
     private Scalar power(Expr.FunctionCall call) {

@@ -9,14 +9,16 @@ import io.biplane.sql.error.SqlState;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which values a statement may write into identity columns. Source: PostgreSQL 15 manual, INSERT.
+ * Which values a statement may write into identity and computed columns. Source: PostgreSQL 15
+ * manual, INSERT.
  */
 @NullMarked
 final class IdentityColumns {
     private IdentityColumns() {}
 
-    /** Fails with 428C9 if INSERT may not give a value for the column. */
+    /** Fails with 428C9 or 55000 if INSERT may not give a value for the column. */
     static void checkInsert(TableDescriptor table, ColumnDescriptor column, int position) {
+        ComputedColumns.checkWritable(column, position);
         if (table.info().isAlwaysIdentity(column.id())) {
             throw refusal(
                             "cannot insert a non-DEFAULT value into column \"" + column.name()
@@ -29,6 +31,9 @@ final class IdentityColumns {
     }
 
     static void checkUpdate(TableDescriptor table, ColumnDescriptor column, Expr value) {
+        if (!(value instanceof Expr.Default)) {
+            ComputedColumns.checkWritable(column, value.position());
+        }
         if (table.info().isAlwaysIdentity(column.id()) && !(value instanceof Expr.Default)) {
             throw refusal(
                             "column \"" + column.name() + "\" can only be updated to DEFAULT",

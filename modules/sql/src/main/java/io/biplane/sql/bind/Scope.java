@@ -92,7 +92,7 @@ final class Scope {
             TableDescriptor table, List<String> path, String alias, boolean seesAll) {
         List<Entry> entries = new ArrayList<>(table.columns().size());
         for (ColumnDescriptor column : table.columns()) {
-            boolean isSeen = seesAll || column.isPublic();
+            boolean isSeen = seesAll || column.isNamed();
             entries.add(new Entry(
                     path,
                     alias,

@@ -3,6 +3,7 @@ package io.biplane.sql.catalog;
 import io.biplane.sql.types.SqlType;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One column.
@@ -165,5 +166,21 @@ public record ColumnDescriptor(
     /** Whether it exists only as the key of an expression index. */
     public boolean isIndexExpression() {
         return computed.isPresent() && computed.get().form() == Computed.Form.INDEX_EXPRESSION;
+    }
+
+    /** Whether statements can name it. */
+    public boolean isNamed() {
+        return isPublic() && !isIndexExpression();
+    }
+
+    public boolean isVirtual() {
+        return computed.isPresent() && computed.get().form() != Computed.Form.STORED;
+    }
+
+    /**
+     * What stands for it in messages and definitions: its name, or its expression if it has none.
+     */
+    public String label(UnaryOperator<String> quoted) {
+        return isIndexExpression() ? computed.orElseThrow().sql() : quoted.apply(name);
     }
 }

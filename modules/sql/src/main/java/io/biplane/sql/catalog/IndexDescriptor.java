@@ -1,5 +1,7 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.sql.ast.IndexOptions;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
@@ -38,7 +40,7 @@ public record IndexDescriptor(
         return isUnique
                 && isReadable()
                 && predicateSql.isEmpty()
-                && columns.stream().map(Column::ordinal).sorted().toList().equals(ordinals);
+                && declaredOrdinals().stream().sorted().toList().equals(ordinals);
     }
 
     /** Whether queries may use it. */
@@ -49,6 +51,15 @@ public record IndexDescriptor(
     /** Positions in the table of its key columns, in key order. */
     public List<Integer> ordinals() {
         return columns.stream().map(Column::ordinal).toList();
+    }
+
+    /** The key columns that its definition names: all but the shard, which follows from them. */
+    public List<Column> declared() {
+        return columns.subList(options.bucketCount() > 0 ? 1 : 0, columns.size());
+    }
+
+    public List<Integer> declaredOrdinals() {
+        return declared().stream().map(Column::ordinal).toList();
     }
 
     public IndexDescriptor withId(long newId) {

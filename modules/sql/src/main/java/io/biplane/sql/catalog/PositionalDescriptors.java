@@ -1,6 +1,7 @@
 package io.biplane.sql.catalog;
 
 import io.biplane.base.codec.ByteReader;
+import io.biplane.sql.ast.IndexOptions;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;

@@ -31,6 +31,7 @@ public final class StoredIndex {
     private final String name;
     private final Key prefix;
     private final int[] keyOrdinals;
+    private final int bucketCount;
     private final boolean[] isDescending;
     /** The primary key's columns, appended to a unique index's key with a NULL in it. */
     private final int[] suffix;
@@ -45,11 +46,13 @@ public final class StoredIndex {
             String name,
             Key prefix,
             List<IndexDescriptor.Column> key,
+            int bucketCount,
             List<Integer> stored,
             int[] suffix) {
         this.table = table;
         this.name = name;
         this.prefix = prefix;
+        this.bucketCount = bucketCount;
         int width = table.columns().size();
         this.isHeld = new boolean[width];
         this.keyOrdinals = new int[key.size()];
@@ -81,6 +84,7 @@ public final class StoredIndex {
                 table.primaryKeyName(),
                 KeyEncoding.indexPrefix(tenantPrefix, table.id(), table.primaryIndexId()),
                 table.keyColumns(),
+                table.keyLayout().bucketCount(),
                 all,
                 new int[0]);
         // A delete-only column is read, so that its index entries can be found, and not written.
@@ -109,6 +113,7 @@ public final class StoredIndex {
                 index.name(),
                 KeyEncoding.indexPrefix(tenantPrefix, table.id(), index.id()),
                 key,
+                index.options().bucketCount(),
                 stored,
                 suffix);
     }
@@ -138,6 +143,18 @@ public final class StoredIndex {
 
     public int keyLength() {
         return keyOrdinals.length;
+    }
+
+    /**
+     * 0, or how many values the first key column has: the shard, which follows from the next ones.
+     */
+    public int bucketCount() {
+        return bucketCount;
+    }
+
+    /** The first key column that is not the shard. */
+    public int firstDeclared() {
+        return bucketCount > 0 ? 1 : 0;
     }
 
     /** Ordinal of key column {@code index}. */

@@ -1,5 +1,7 @@
 package io.biplane.sql.catalog;
 
+import io.biplane.sql.ast.IndexOptions;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.types.KeyEncoding;
 
@@ -180,7 +182,7 @@ public record TableDescriptor(
     /** The position of the public column called {@code columnName}. */
     public OptionalInt ordinal(String columnName) {
         for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).isPublic() && columns.get(i).name().equals(columnName)) {
+            if (columns.get(i).isNamed() && columns.get(i).name().equals(columnName)) {
                 return OptionalInt.of(i);
             }
         }
@@ -209,13 +211,58 @@ public record TableDescriptor(
                 .toList();
     }
 
+    /** The primary key without its shard, which follows from the other columns. */
+    public List<Integer> declaredKey() {
+        return keyOrdinals.subList(keyLayout.bucketCount() > 0 ? 1 : 0, keyOrdinals.size());
+    }
+
+    /** False if its key is a hidden row id. */
+    public boolean hasPrimaryKey() {
+        return keyOrdinals.size() > 1 || !isRowId(keyOrdinals.getFirst());
+    }
+
+    /** Whether the column is the one that an object without a primary key gets. */
+    public boolean isRowId(int ordinal) {
+        ColumnDescriptor column = columns.get(ordinal);
+        return column.isHidden()
+                && (isSystem()
+                        || info.type() != ObjectType.TABLE
+                        || column.defaultSql().equals(Optional.of("unique_rowid()")));
+    }
+
+    /** The primary index as a unique index that stores all columns, which has the same encoding. */
+    public IndexDescriptor primaryIndex() {
+        return new IndexDescriptor(
+                primaryIndexId,
+                primaryKeyName,
+                keyColumns(),
+                IntStream.range(0, columns.size())
+                        .filter(ordinal -> !isKeyColumn(ordinal))
+                        .boxed()
+                        .toList(),
+                true,
+                Optional.empty(),
+                ElementState.PUBLIC,
+                IndexOptions.sharded(keyLayout.bucketCount()));
+    }
+
+    /**
+     * The same version with {@code column} in place of the one that has its id, or else at the end.
+     */
+    public TableDescriptor withColumn(ColumnDescriptor column) {
+        List<ColumnDescriptor> all = new ArrayList<>(columns);
+        ordinalOfId(column.id())
+                .ifPresentOrElse(ordinal -> all.set(ordinal, column), () -> all.add(column));
+        return toBuilder().columns(all).build();
+    }
+
     public boolean isKeyColumn(int ordinal) {
         return keyOrdinals.contains(ordinal);
     }
 
     /** Whether the primary key consists of just these positions, which are ascending. */
     public boolean isKeyedBy(List<Integer> ordinals) {
-        return keyOrdinals.stream().sorted().toList().equals(ordinals);
+        return declaredKey().stream().sorted().toList().equals(ordinals);
     }
 
     /** Positions of the columns that {@code *} stands for. */

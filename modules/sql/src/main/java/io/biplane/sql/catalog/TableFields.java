@@ -3,6 +3,7 @@ package io.biplane.sql.catalog;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
+import io.biplane.sql.ast.IndexOptions;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.Acl;

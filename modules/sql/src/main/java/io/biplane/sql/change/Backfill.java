@@ -13,6 +13,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.ScanPage;
+import io.biplane.sql.plan.DerivedColumns;
 import io.biplane.sql.plan.PartialIndexes;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
@@ -28,9 +29,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Brings existing rows in line with a table's pending change: write-only columns get their
- * defaults, write-only indexes their entries, and delete-only columns lose their values. It is safe
- * to repeat.
+ * Brings existing rows in line with a table's pending change: write-only columns get their defaults
+ * or computed values, write-only indexes their entries, and delete-only columns lose their values.
+ * It is safe to repeat.
  */
 @NullMarked
 public final class Backfill {
@@ -39,6 +40,7 @@ public final class Backfill {
     private final PendingChange change;
     private final EvalContext eval;
     private final List<PhysicalPlan.Partial> partial;
+    private final DerivedColumns derived;
 
     /** By ordinal, for the write-only columns that have one. */
     private final TreeMap<Integer, Evaluator> defaults = new TreeMap<>();
@@ -52,6 +54,7 @@ public final class Backfill {
         this.change = table.change().orElseThrow();
         this.eval = eval;
         this.partial = PartialIndexes.of(table);
+        this.derived = DerivedColumns.of(table);
         for (int i = 0; i < table.columns().size(); i++) {
             ColumnDescriptor column = table.column(i);
             if (column.state() == ElementState.WRITE_ONLY && column.defaultSql().isPresent()) {
@@ -63,6 +66,8 @@ public final class Backfill {
     /** Whether any row can need it. */
     public boolean isNeeded() {
         return fillsColumns()
+                || derived.computed().stream()
+                        .anyMatch(set -> !table.column(set.ordinal()).isPublic())
                 || table.indexes().stream()
                         .anyMatch(index -> index.state() == ElementState.WRITE_ONLY)
                 || table.columns().stream()
@@ -104,6 +109,7 @@ public final class Backfill {
                 mayStayNull.add(ordinal);
             }
         });
+        derived.compute(row, eval);
         return row;
     }
 

@@ -110,10 +110,10 @@ public final class ChangeExecutor {
     static SqlError duplicate(StoredIndex index, Object[] row) {
         StringBuilder names = new StringBuilder();
         StringBuilder values = new StringBuilder();
-        for (int i = 0; i < index.keyLength(); i++) {
+        for (int i = index.firstDeclared(); i < index.keyLength(); i++) {
             int ordinal = index.keyOrdinal(i);
             ColumnDescriptor column = index.table().column(ordinal);
-            names.append(names.isEmpty() ? "" : ", ").append(column.name());
+            names.append(names.isEmpty() ? "" : ", ").append(column.label(name -> name));
             String value = Datums.format(column.type().kind(), row[ordinal]);
             boolean isQuoted = column.type().kind().category() == Kind.Category.STRING;
             values.append(values.isEmpty() ? "" : ", ")

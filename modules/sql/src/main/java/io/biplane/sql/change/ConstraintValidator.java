@@ -10,6 +10,7 @@ import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.plan.DerivedColumns;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
 
@@ -45,7 +46,7 @@ public final class ConstraintValidator {
     public Promise<Unit> check(List<Object[]> rows, KvTransaction transaction, EvalContext eval) {
         return Promise.ready(constraint).flatMap(one -> switch (one) {
             case Constraint.ForeignKey key ->
-                check(Reference.of(catalog, table, key), rows, transaction);
+                check(Reference.of(catalog, table, key), rows, transaction, eval);
             case Constraint.Check check -> check(check, rows, eval);
         });
     }
@@ -58,9 +59,12 @@ public final class ConstraintValidator {
     }
 
     private Promise<Unit> check(
-            Reference reference, List<Object[]> rows, KvTransaction transaction) {
-        ReferencedRows parents =
-                new ReferencedRows(reference, new StoredTable(tenantPrefix, reference.parent()));
+            Reference reference, List<Object[]> rows, KvTransaction transaction, EvalContext eval) {
+        ReferencedRows parents = new ReferencedRows(
+                reference,
+                new StoredTable(tenantPrefix, reference.parent()),
+                DerivedColumns.of(reference.parent()),
+                eval);
         TreeMap<Key, Object[]> required = new TreeMap<>();
         rows.forEach(
                 row -> parents.requiredBy(row).ifPresent(key -> required.putIfAbsent(key, row)));

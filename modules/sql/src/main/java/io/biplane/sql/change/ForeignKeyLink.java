@@ -69,7 +69,8 @@ final class ForeignKeyLink {
                 child.table().descriptor(),
                 child.table().descriptor().constraints().foreignKeys().get(bound.number()),
                 parent.descriptor());
-        this.parents = new ReferencedRows(reference, parent);
+        this.parents = new ReferencedRows(
+                reference, parent, rules.target(bound.parentId()).derived(), context.eval());
         this.context = context;
         this.transaction = context.transaction();
         this.held = context.heldRows();
@@ -162,7 +163,7 @@ final class ForeignKeyLink {
             row[ordinals.get(i)] =
                     values[i].evaluate(removal.row().orElse(removal.old()), context.eval());
         }
-        writer.update(old, row, true);
+        writer.update(old, row, ordinals, true);
     }
 
     /** Fails with 23503 if a child row has a value that is gone. */

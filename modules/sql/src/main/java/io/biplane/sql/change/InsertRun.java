@@ -15,6 +15,7 @@ import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.operator.PlanExecutor;
 import io.biplane.sql.operator.RowBatch;
+import io.biplane.sql.plan.DerivedColumns;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.types.Null;
@@ -45,7 +46,21 @@ final class InsertRun {
     Promise<Unit> execute() {
         return PlanExecutor.open(insert.source(), run.context())
                 .drain(run.context().heldRows())
+                .flatMap(this::computed)
                 .flatMap(rows -> check(rows).flatMap(_ -> execute(rows)));
+    }
+
+    private Promise<List<Object[]>> computed(List<Object[]> proposed) {
+        DerivedColumns derived = insert.target().derived();
+        if (derived.computed().isEmpty()) {
+            return Promise.ready(proposed);
+        }
+        List<Object[]> rows = proposed.stream().map(Object[]::clone).toList();
+        return PlanExecutor.forEach(
+                        rows,
+                        run.context(),
+                        row -> derived.compute(row, run.context().eval()))
+                .map(_ -> rows);
     }
 
     private Promise<Unit> check(List<Object[]> rows) {
@@ -193,6 +208,12 @@ final class InsertRun {
             for (int ordinal : insert.given()) {
                 row[ordinal] = proposed[ordinal];
             }
+            if (!insert.target().derived().isEmpty()
+                    && !insert.given().stream().allMatch(table.descriptor()::isKeyColumn)) {
+                run.writer().update(old.get(), row, insert.given(), true);
+                run.changed().add(row);
+                return;
+            }
         }
         if (action == ConflictAction.OVERWRITE) {
             run.writer().check(row);
@@ -279,7 +300,7 @@ final class InsertRun {
     private Object[] update(Object[] source, PhysicalPlan.ConflictUpdate update) {
         Object[] row = UpdateRun.assigned(
                 table.descriptor(), source, update.sets(), run.context().eval());
-        run.writer().update(source, row, true);
+        run.writer().update(source, row, UpdateRun.ordinals(update.sets()), true);
         return row;
     }
 

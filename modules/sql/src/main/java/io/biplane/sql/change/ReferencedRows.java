@@ -4,7 +4,10 @@ import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
-import io.biplane.sql.types.KeyWriter;
+import io.biplane.sql.plan.DerivedColumns;
+import io.biplane.sql.plan.PhysicalPlan;
+import io.biplane.sql.scalar.EvalContext;
+import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Null;
 
 import org.jspecify.annotations.NullMarked;
@@ -20,13 +23,19 @@ import java.util.Optional;
 final class ReferencedRows {
     private final Reference reference;
     private final StoredIndex index;
-    /** For each key column of the index, its position in a child row and in a parent row. */
+    private final Optional<Scalar> shard;
+    private final EvalContext eval;
+    /**
+     * For each declared key column of the index, its position in a child row and in a parent row.
+     */
     private final int[] inChild;
 
     private final int[] inParent;
 
-    ReferencedRows(Reference reference, StoredTable parent) {
+    ReferencedRows(
+            Reference reference, StoredTable parent, DerivedColumns derived, EvalContext eval) {
         this.reference = reference;
+        this.eval = eval;
         this.index = reference.isToPrimaryKey()
                 ? parent.primary()
                 : parent.secondary()
@@ -34,12 +43,16 @@ final class ReferencedRows {
                                 .parent()
                                 .indexes()
                                 .indexOf(reference.uniqueIndex().orElseThrow()));
+        this.shard = derived.computed().stream()
+                .filter(set -> index.bucketCount() > 0 && set.ordinal() == index.keyOrdinal(0))
+                .map(PhysicalPlan.Set::value)
+                .findFirst();
         List<Integer> childOrdinals = reference.childOrdinals();
         List<Integer> parentOrdinals = reference.parentOrdinals();
-        this.inChild = new int[index.keyLength()];
-        this.inParent = new int[index.keyLength()];
+        this.inChild = new int[parentOrdinals.size()];
+        this.inParent = new int[parentOrdinals.size()];
         for (int i = 0; i < inChild.length; i++) {
-            inParent[i] = index.keyOrdinal(i);
+            inParent[i] = index.keyOrdinal(index.firstDeclared() + i);
             inChild[i] = childOrdinals.get(parentOrdinals.indexOf(inParent[i]));
         }
     }
@@ -72,13 +85,15 @@ final class ReferencedRows {
     }
 
     private Optional<Key> key(Object[] row, int[] ordinals) {
-        KeyWriter writer = new KeyWriter(index.prefix());
+        Object[] parent = new Object[index.table().columns().size()];
         for (int i = 0; i < ordinals.length; i++) {
             if (row[ordinals[i]] == Null.NULL) {
                 return Optional.empty();
             }
-            index.append(writer, i, row[ordinals[i]]);
+            parent[inParent[i]] = row[ordinals[i]];
         }
-        return Optional.of(writer.toKey());
+        shard.ifPresent(value ->
+                parent[index.keyOrdinal(0)] = eval.evaluator(value).evaluate(parent, eval));
+        return Optional.of(index.key(parent));
     }
 }

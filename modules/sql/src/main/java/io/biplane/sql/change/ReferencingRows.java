@@ -45,6 +45,7 @@ final class ReferencingRows {
             IndexDescriptor described = child.descriptor().indexes().get(i);
             StoredIndex other = child.secondary().get(i);
             if (described.isReadable()
+                    && !described.options().isInverted()
                     && described.predicateSql().isEmpty()
                     && ordinals.stream().allMatch(other::holds)
                     && prefixLength(other, ordinals) > prefixLength(best, ordinals)) {
@@ -54,12 +55,13 @@ final class ReferencingRows {
         this.index = best;
     }
 
+    /** How many key columns after the shard, if any, are the foreign key's. */
     private static int prefixLength(StoredIndex index, List<Integer> ordinals) {
-        int length = 0;
-        while (length < index.keyLength() && ordinals.contains(index.keyOrdinal(length))) {
-            length++;
+        int end = index.firstDeclared();
+        while (end < index.keyLength() && ordinals.contains(index.keyOrdinal(end))) {
+            end++;
         }
-        return length;
+        return end - index.firstDeclared();
     }
 
     /**
@@ -71,12 +73,18 @@ final class ReferencingRows {
     List<Span> spans(Collection<Object[]> rows, List<Integer> at) {
         int length = prefixLength(index, ordinals);
         TreeSet<Key> prefixes = new TreeSet<>();
-        for (Object[] row : rows) {
-            KeyWriter writer = new KeyWriter(index.prefix());
-            for (int i = 0; i < length; i++) {
-                index.append(writer, i, row[at.get(ordinals.indexOf(index.keyOrdinal(i)))]);
+        int first = length == 0 ? 0 : index.firstDeclared();
+        for (long shard = 0; shard < (first == 0 ? 1 : index.bucketCount()); shard++) {
+            for (Object[] row : rows) {
+                KeyWriter writer = new KeyWriter(index.prefix());
+                for (int i = 0; i < first + length; i++) {
+                    index.append(
+                            writer,
+                            i,
+                            i < first ? shard : row[at.get(ordinals.indexOf(index.keyOrdinal(i)))]);
+                }
+                prefixes.add(writer.toKey());
             }
-            prefixes.add(writer.toKey());
         }
         return prefixes.stream()
                 .map(prefix -> new Span(prefix, prefix.prefixEnd()))

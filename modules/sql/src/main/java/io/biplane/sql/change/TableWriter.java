@@ -10,6 +10,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.operator.ExecContext;
+import io.biplane.sql.plan.DerivedColumns;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.types.Null;
@@ -29,6 +30,7 @@ import java.util.TreeSet;
 @NullMarked
 final class TableWriter {
     private final StoredTable table;
+    private final DerivedColumns derived;
     private final List<BoundConstraints.Check> checks;
     private final ForeignKeyRun foreignKeys;
     private final KvTransaction transaction;
@@ -45,6 +47,7 @@ final class TableWriter {
             KvTransaction transaction,
             ExecContext context) {
         this.table = target.table();
+        this.derived = target.derived();
         this.checks = checks;
         this.foreignKeys = foreignKeys;
         this.transaction = transaction;
@@ -96,8 +99,13 @@ final class TableWriter {
         arrive(table.key(row), row);
     }
 
-    /** @param mayMove whether a column of the primary key was assigned */
-    void update(Object[] old, Object[] row, boolean mayMove) {
+    /**
+     * Fills in the derived columns of {@code row}, and checks and writes it.
+     *
+     * @param mayMove whether a column of the primary key may have changed
+     */
+    void update(Object[] old, Object[] row, List<Integer> assigned, boolean mayMove) {
+        derived.update(row, assigned, eval);
         check(row);
         Key key = table.key(row);
         Key oldKey = mayMove ? table.key(old) : key;

@@ -25,14 +25,18 @@ final class UpdateRun {
 
     static Promise<Unit> update(PhysicalPlan.Update update, ChangeRun run) {
         TableDescriptor table = update.table().descriptor();
-        List<Integer> ordinals =
-                update.sets().stream().map(PhysicalPlan.Set::ordinal).toList();
+        List<Integer> named = ordinals(update.sets());
+        List<Integer> ordinals = update.target().derived().changedBy(named);
         boolean mayMove = ordinals.stream().anyMatch(table::isKeyColumn);
         return forEach(update, !mayMove && streams(update, ordinals), run, old -> {
             Object[] row = assigned(table, old, update.sets(), run.context().eval());
-            run.writer().update(old, row, mayMove);
+            run.writer().update(old, row, named, mayMove);
             run.changed().add(old.length == row.length ? row : over(old, row));
         });
+    }
+
+    static List<Integer> ordinals(List<PhysicalPlan.Set> sets) {
+        return sets.stream().map(PhysicalPlan.Set::ordinal).toList();
     }
 
     /** The table's row after {@code sets}, which are computed over all of {@code source}. */

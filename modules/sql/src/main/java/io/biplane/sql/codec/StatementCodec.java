@@ -5,6 +5,7 @@ import static io.biplane.sql.codec.Forms.form;
 import io.biplane.sql.ast.Statement.ConflictAction;
 import io.biplane.sql.bind.BoundConstraints;
 import io.biplane.sql.bind.BoundStatement.Output;
+import io.biplane.sql.plan.DerivedColumns;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.plan.PhysicalPlan.Action;
 
@@ -92,11 +93,14 @@ final class StatementCodec {
         return out.table(target.table().descriptor())
                 .list(
                         target.partial(),
-                        (partial, to) -> to.number(partial.index()).scalar(partial.predicate()));
+                        (partial, to) -> to.number(partial.index()).scalar(partial.predicate()))
+                .list(target.derived().computed(), StatementCodec::set)
+                .list(target.derived().onUpdate(), StatementCodec::set);
     }
 
     private static PhysicalPlan.Target target(PlanReader in) {
-        return new PhysicalPlan.Target(in.stored(), partial(in));
+        return new PhysicalPlan.Target(
+                in.stored(), partial(in), new DerivedColumns(sets(in), sets(in)));
     }
 
     private static void set(PhysicalPlan.Set set, PlanWriter out) {

@@ -4,7 +4,6 @@ import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
-import io.biplane.sql.catalog.IndexOptions;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.PendingChange.OtherKey;
 import io.biplane.sql.catalog.PendingChange.Phase;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 
 /** The descriptor of a table in each phase of its pending change. Pure. */
 @NullMarked
@@ -79,25 +77,6 @@ final class ChangePhases {
                 : published;
     }
 
-    /** A unique index that stores all columns has the encoding of a primary index. */
-    static IndexDescriptor wholeRows(
-            TableDescriptor table, long id, String name, List<Integer> key) {
-        return new IndexDescriptor(
-                id,
-                name,
-                key.stream()
-                        .map(ordinal -> new IndexDescriptor.Column(ordinal, false))
-                        .toList(),
-                IntStream.range(0, table.columns().size())
-                        .filter(ordinal -> !key.contains(ordinal))
-                        .boxed()
-                        .toList(),
-                true,
-                Optional.empty(),
-                ElementState.PUBLIC,
-                IndexOptions.PLAIN);
-    }
-
     /** The two primary keys swap roles, and so do the indexes that lead to them. */
     private static TableDescriptor rekeyed(TableDescriptor table, OtherKey key, long jobId) {
         List<IndexDescriptor> indexes = new ArrayList<>();
@@ -107,7 +86,7 @@ final class ChangePhases {
             if (index.id() == key.indexId()) {
                 next.primaryIndexId(index.id())
                         .primaryKeyName(index.name())
-                        .keyOrdinals(index.ordinals());
+                        .key(index.columns(), index.options().bucketCount());
             } else if (key.secondaryIds().contains(index.id())) {
                 indexes.add(index);
             } else {
@@ -115,9 +94,7 @@ final class ChangePhases {
                 old.add(index.id());
             }
         }
-        indexes.add(wholeRows(
-                        table, table.primaryIndexId(), table.primaryKeyName(), table.keyOrdinals())
-                .withState(ElementState.WRITE_ONLY));
+        indexes.add(table.primaryIndex().withState(ElementState.WRITE_ONLY));
         return next.indexes(indexes)
                 .change(Optional.of(PendingChange.removing(
                         jobId,

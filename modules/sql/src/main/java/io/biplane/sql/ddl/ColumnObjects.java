@@ -26,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The objects that column definitions need: enums, the sequences of SERIAL and identity columns,
@@ -33,16 +34,21 @@ import java.util.Optional;
  */
 @NullMarked
 final class ColumnObjects {
-    static final ColumnObjects NONE = new ColumnObjects(Optional.empty());
-
     private final Optional<CatalogEdit> edit;
+    private final IntegerTypes integers;
 
-    private ColumnObjects(Optional<CatalogEdit> edit) {
+    private ColumnObjects(Optional<CatalogEdit> edit, SchemaSession session) {
         this.edit = edit;
+        this.integers = session.integers();
     }
 
     static ColumnObjects of(CatalogEdit edit) {
-        return new ColumnObjects(Optional.of(edit));
+        return new ColumnObjects(Optional.of(edit), edit.session());
+    }
+
+    /** For definitions that refer to no other object. */
+    static ColumnObjects none(SchemaSession session) {
+        return new ColumnObjects(Optional.empty(), session);
     }
 
     /** Whether the definitions refer to other objects. */
@@ -55,32 +61,31 @@ final class ColumnObjects {
                                 .isPresent());
     }
 
-    private static Optional<Kind> serial(Expr.TypeName type) {
-        return Optional.ofNullable(
-                        switch (type.name()) {
-                            case "smallserial", "serial2" -> Kind.INT2;
-                            case "serial", "serial4" -> Kind.INT4;
-                            case "bigserial", "serial8" -> Kind.INT8;
-                            default -> null;
-                        })
-                .filter(kind -> !type.isArray() && type.arguments().isEmpty());
+    /** Whether it is a SERIAL or identity column. Such a column is NOT NULL. */
+    boolean isNumbered(Statement.ColumnDefinition column) {
+        return column.identity().isPresent() || integers.serial(column.type()).isPresent();
     }
 
-    /** Whether the column gets a sequence of its own. Such a column is NOT NULL. */
-    static boolean hasSequence(Statement.ColumnDefinition column) {
-        return column.identity().isPresent() || serial(column.type()).isPresent();
+    /** The DEFAULT of a SERIAL column that needs no sequence. */
+    Optional<String> serialDefault(Statement.ColumnDefinition column) {
+        return integers.serial(column.type()).flatMap(_ -> integers.serialDefault(column.type()));
+    }
+
+    private boolean hasSequence(Statement.ColumnDefinition column) {
+        return isNumbered(column) && serialDefault(column).isEmpty();
     }
 
     SqlType type(Statement.ColumnDefinition column) {
-        SqlType type = serial(column.type()).map(SqlType::of).orElseGet(() -> type(column.type()));
-        int sources = (serial(column.type()).isPresent() ? 1 : 0)
-                + (column.identity().isPresent() ? 1 : 0)
-                + (column.defaultValue().isPresent() ? 1 : 0);
-        if (sources > 1) {
+        Optional<Kind> serial = integers.serial(column.type());
+        SqlType type = serial.map(SqlType::of).orElseGet(() -> type(column.type()));
+        if (Stream.of(serial, column.identity(), column.defaultValue(), column.generation())
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
             throw new SqlException(
                     SqlState.SYNTAX_ERROR,
                     "column \"" + column.name().text()
-                            + "\" can have only one of DEFAULT, SERIAL and GENERATED AS IDENTITY",
+                            + "\" can have only one of DEFAULT, SERIAL, AS and GENERATED AS IDENTITY",
                     column.name().position());
         }
         if (column.identity().isPresent() && !SequenceOptions.isSequenceType(type.kind())) {
@@ -94,7 +99,7 @@ final class ColumnObjects {
 
     SqlType type(Expr.TypeName name) {
         return TypeNames.resolve(
-                name,
+                integers.sized(name),
                 edit.map(some -> Views.types(some.catalog(), some.session().path()))
                         .orElse(UserTypes.NONE));
     }
@@ -139,8 +144,10 @@ final class ColumnObjects {
                 .toList()
                 .lastIndexOf(definition.name().text());
         ColumnDescriptor column = columns.get(ordinal);
-        SequenceOptions options = new SequenceOptions(
-                definition.identity().map(Statement.Identity::options).orElse(List.of()));
+        SequenceOptions options = new SequenceOptions(definition
+                .identity()
+                .map(Statement.Identity::options)
+                .orElseGet(integers::sequenceOptions));
         SequenceDefinition sequence = options.define(column.type().kind())
                 .ownedBy(Optional.of(new SequenceDefinition.Owner(table.id(), column.id())));
         return freeName(

@@ -108,6 +108,9 @@ public final class ConstraintDefinitions {
                     position);
         }
         checkTypes(reference, definition.position());
+        ColumnRules.checkReferencing(table, key, definition.position());
+        referenced.forEach(ordinal ->
+                ColumnRules.checkNotVirtual(parent.column(ordinal), "a foreign key", position));
         return parent.id() == table.id()
                 ? new Added(referenced(with(table, key)), key.name(), Optional.empty())
                 : new Added(with(table, key), key.name(), Optional.of(referenced(parent)));
@@ -135,13 +138,13 @@ public final class ConstraintDefinitions {
         if (!definition.referenced().isEmpty()) {
             return ordinals(parent, definition.referenced());
         }
-        if (parent.column(parent.keyOrdinals().get(0)).isHidden()) {
+        if (!parent.hasPrimaryKey()) {
             throw new SqlException(
                     SqlState.UNDEFINED_OBJECT,
                     "there is no primary key for referenced table \"" + parent.name() + "\"",
                     definition.table().position());
         }
-        return parent.keyOrdinals();
+        return parent.declaredKey();
     }
 
     /** A value of one side has to be usable as a key of the other as it is. */
@@ -240,9 +243,8 @@ public final class ConstraintDefinitions {
     }
 
     private static boolean isTaken(TableDescriptor table, String name) {
-        boolean hasPrimaryKey = !table.column(table.keyOrdinals().get(0)).isHidden();
         return table.constraints().has(name)
-                || (hasPrimaryKey && table.primaryKeyName().equals(name))
+                || (table.hasPrimaryKey() && table.primaryKeyName().equals(name))
                 || table.index(name).filter(IndexDescriptor::isUnique).isPresent();
     }
 }

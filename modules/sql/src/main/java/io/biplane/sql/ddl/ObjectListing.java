@@ -118,14 +118,17 @@ final class ObjectListing {
                         : " AS " + sequence.type())
                 + " "
                 + options(sequence)
-                + sequence.owner()
-                        .flatMap(owner -> catalog.table(owner.table())
-                                .flatMap(table -> table.ordinalOfId(owner.column()).stream()
-                                        .mapToObj(ordinal -> " OWNED BY " + name(table) + "."
-                                                + Unparser.name(
-                                                        table.column(ordinal).name()))
-                                        .findFirst()))
-                        .orElse("");
+                + ownedBy(sequence, catalog).orElse("");
+    }
+
+    /** The OWNED BY clause, after a space. */
+    static Optional<String> ownedBy(SequenceDefinition sequence, CatalogSnapshot catalog) {
+        return sequence.owner()
+                .flatMap(owner -> catalog.table(owner.table())
+                        .flatMap(table -> table.ordinalOfId(owner.column()).stream()
+                                .mapToObj(ordinal -> " OWNED BY " + name(table) + "."
+                                        + Unparser.name(table.column(ordinal).name()))
+                                .findFirst()));
     }
 
     private static String options(SequenceDefinition sequence) {
@@ -157,8 +160,8 @@ final class ObjectListing {
     private static String comments(TableDescriptor object) {
         LinkedHashMap<String, String> parts = new LinkedHashMap<>();
         parts.put(Comments.SELF, object.info().type() + " " + name(object));
-        for (int ordinal : object.visibleOrdinals()) {
-            ColumnDescriptor column = object.column(ordinal);
+        for (ColumnDescriptor column :
+                object.columns().stream().filter(ColumnDescriptor::isNamed).toList()) {
             parts.put(
                     Comments.column(column.id()),
                     "COLUMN " + name(object) + "." + Unparser.name(column.name()));

@@ -206,6 +206,7 @@ public final class SchemaChanger {
     private SchemaSession session(CatalogSnapshot catalog, TableDescriptor table) {
         return new SchemaSession(
                 TextSettings.DEFAULT,
+                IntegerTypes.DEFAULT,
                 scalar -> Evaluator.of(scalar).evaluate(new Object[0], host.eval()),
                 Principal.ROOT.name(),
                 SearchPath.of(catalog.qualifiedName(table).database()),

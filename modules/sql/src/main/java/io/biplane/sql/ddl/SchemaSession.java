@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 @NullMarked
 public record SchemaSession(
         TextSettings settings,
+        IntegerTypes integers,
         Function<Scalar, Object> evaluate,
         String user,
         SearchPath path,

@@ -6,6 +6,8 @@ import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.PrivilegeStatement;
+import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.bind.BoundStatement.Output;
@@ -16,6 +18,7 @@ import io.biplane.sql.catalog.ObjectInfo;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.Notice;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.pgcatalog.CatalogTables;
 import io.biplane.sql.types.Null;
@@ -56,6 +59,7 @@ public final class SchemaStatements {
                     Statement.ShowDatabases _,
                     Statement.ShowCreateTable _,
                     Statement.ShowColumns _,
+                    ShowDefinitions _,
                     Statement.ShowConstraints _,
                     ObjectStatement.Show _,
                     PrivilegeStatement.ShowGrants _,
@@ -79,8 +83,25 @@ public final class SchemaStatements {
                     Statement.ShowDatabases _,
                     Statement.ShowCreateTable _,
                     Statement.ShowColumns _,
+                    ShowDefinitions _,
                     Statement.ShowConstraints _ -> isChange(change);
         };
+    }
+
+    /** What a client is told about the parts of a definition that have no effect. */
+    public static List<Notice> notices(Statement.Schema statement) {
+        List<Notice> notices = new ArrayList<>();
+        List<Statement.IndexDefinition> indexes = statement instanceof Statement.CreateIndex create
+                ? List.of(create.index())
+                : List.of();
+        if (statement instanceof Statement.CreateTable create) {
+            create.ignored().forEach(name -> notices.add(Notice.ignored(name.text())));
+            indexes = create.indexes();
+        }
+        if (indexes.stream().anyMatch(index -> index.options().isInverted())) {
+            notices.add(Notice.INVERTED_INDEX);
+        }
+        return notices;
     }
 
     /** Buffers a change within {@code transaction}; the command tag. */
@@ -110,6 +131,7 @@ public final class SchemaStatements {
                     Statement.ShowDatabases _,
                     Statement.ShowCreateTable _,
                     Statement.ShowColumns _,
+                    ShowDefinitions _,
                     ObjectStatement.Show _,
                     Statement.ShowConstraints _,
                     PrivilegeStatement _ -> throw new InvariantViolation("no change: " + statement);
@@ -125,7 +147,7 @@ public final class SchemaStatements {
             Statement.CreateTable create, KvTransaction transaction, SchemaSession session) {
         Promise<ColumnObjects> needed = ColumnObjects.areNeeded(create.columns())
                 ? CatalogEdit.begin(store, transaction, session, made).map(ColumnObjects::of)
-                : Promise.ready(ColumnObjects.NONE);
+                : Promise.ready(ColumnObjects.none(session));
         return needed.flatMap(objects -> create(create, objects, transaction, session))
                 .map(_ -> "CREATE TABLE");
     }
@@ -174,11 +196,32 @@ public final class SchemaStatements {
             case Statement.ShowCreateTable show -> {
                 TableDescriptor table = TableNames.resolve(catalog, path, show.name());
                 String text = ObjectListing.createStatement(
-                        table, catalog, () -> TableDefinitions.createStatement(catalog, table));
+                        table, catalog, () -> TableText.create(catalog, table, _ -> true));
                 yield new Table(
                         strings("table_name", "create_statement"),
                         List.<Object[]>of(new Object[] {table.name(), text}));
             }
+            case ShowDefinitions.TableIndexes show ->
+                IndexListing.of(
+                        List.of(TableNames.resolve(catalog, path, show.table())),
+                        show.hasComments());
+            case ShowDefinitions.DatabaseIndexes show ->
+                IndexListing.of(
+                        catalog.objects(
+                                TableNames.database(catalog, show.database()).id(),
+                                ObjectType.TABLE),
+                        show.hasComments());
+            case ShowDefinitions.CreateAll all ->
+                new Table(
+                        strings("create_statement"),
+                        CreateScript.of(
+                                        all,
+                                        catalog,
+                                        TableNames.database(catalog, new Name(path.database(), 0))
+                                                .id())
+                                .stream()
+                                .map(text -> new Object[] {text})
+                                .toList());
             case Statement.ShowConstraints show ->
                 ConstraintStatements.show(catalog, TableNames.resolve(catalog, path, show.name()));
             case Statement.ShowColumns show ->
@@ -220,8 +263,7 @@ public final class SchemaStatements {
                 new Output("is_hidden", SqlType.BOOL));
         List<Object[]> rows = new ArrayList<>();
         for (ColumnDescriptor column : table.columns()) {
-            if (!column.isPublic()
-                    || column.isHidden() && table.info().type() != ObjectType.TABLE) {
+            if (!column.isNamed() || column.isHidden() && table.info().type() != ObjectType.TABLE) {
                 continue;
             }
             Optional<String> sql = column.defaultSql().map(SequenceNames::shown);

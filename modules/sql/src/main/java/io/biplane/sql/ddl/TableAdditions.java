@@ -69,7 +69,7 @@ final class TableAdditions {
                 }
             } else if (addColumn(add, rest)) {
                 add.constraints()
-                        .forEach(one -> rest.add(new TableChange.AddConstraint(one, false)));
+                        .forEach(one -> rest.add(new TableChange.AddConstraint(one, false, false)));
             }
         }
         for (Action action : rest) {
@@ -85,6 +85,7 @@ final class TableAdditions {
                         TableChange.DropColumn _,
                         TableChange.RenameColumn _,
                         TableChange.SetDefault _,
+                        TableChange.SetProperty _,
                         TableChange.DropNotNull _,
                         TableChange.SetType _,
                         TableChange.DropConstraint _,
@@ -123,9 +124,13 @@ final class TableAdditions {
         ColumnDescriptor column = TableDefinitions.column(
                 add.column(), draft.nextColumnId(), List.of(), objects, session.settings());
         newColumns.add(add.column());
-        List<ColumnDescriptor> columns = new ArrayList<>(draft.columns());
-        columns.add(withDefaultComputed(column, add.column()).withNullable(true));
-        draft = draft.toBuilder().columns(columns).build();
+        draft = draft.withColumn(ColumnFamilies.added(
+                        draft,
+                        withDefaultComputed(column, add.column()),
+                        add.column().family())
+                .withNullable(true));
+        draft = ColumnRules.withExpression(
+                draft, draft.columns().size() - 1, add.column(), session.settings());
         if (!column.isNullable()) {
             notNull.add(column.id());
         }
@@ -170,11 +175,29 @@ final class TableAdditions {
     }
 
     void addIndex(Statement.IndexDefinition index) {
-        draft = IndexDefinitions.add(draft, index, session.settings());
+        adopt(IndexDefinitions.add(draft, index, session.settings()));
+    }
+
+    /** Takes a draft with further hidden columns. They are nullable until they are filled. */
+    private void adopt(TableDescriptor wider) {
+        List<ColumnDescriptor> hidden =
+                wider.columns().subList(draft.columns().size(), wider.columns().size());
+        draft = wider;
+        for (ColumnDescriptor column : hidden) {
+            if (!column.isNullable()) {
+                notNull.add(column.id());
+                draft = draft.withColumn(column.withNullable(true));
+            }
+        }
     }
 
     private void addConstraint(TableChange.AddConstraint add) {
         ConstraintDefinition definition = underFreeName(add.constraint());
+        if (add.isIfNotExists()
+                && TableEditor.hasConstraint(
+                        draft, definition.name().orElseThrow().text())) {
+            return;
+        }
         boolean isIndex = definition instanceof ConstraintDefinition.Unique
                 || definition instanceof ConstraintDefinition.PrimaryKey;
         if (isIndex && add.isNotValid()) {
@@ -233,13 +256,7 @@ final class TableAdditions {
                         key.onUpdate(),
                         key.position());
             case ConstraintDefinition.Unique(Statement.IndexDefinition index) ->
-                new ConstraintDefinition.Unique(new Statement.IndexDefinition(
-                        name,
-                        true,
-                        index.columns(),
-                        index.storing(),
-                        index.where(),
-                        index.position()));
+                new ConstraintDefinition.Unique(index.named(name));
             case ConstraintDefinition.PrimaryKey _ -> definition;
         };
     }
@@ -250,7 +267,7 @@ final class TableAdditions {
                         && drop.constraint().text().equals(before.primaryKeyName()))) {
             throw TableEditor.keyIsFixed("replacing a primary key", new Name("", key.position()));
         }
-        if (TableEditor.hasPrimaryKey(before) || primaryKey.isPresent()) {
+        if (before.hasPrimaryKey() || primaryKey.isPresent()) {
             throw new SqlException(
                     SqlState.INVALID_TABLE_DEFINITION,
                     "multiple primary keys for table \"" + before.name() + "\" are not allowed",
@@ -258,6 +275,7 @@ final class TableAdditions {
         }
         primaryKey = Optional.of(key);
         key.columns().forEach(name -> setNotNull(TableEditor.column(draft, name)));
+        adopt(IndexDefinitions.key(draft, key.index(), session.settings()).table());
     }
 
     private void validate(Name name) {
@@ -333,26 +351,20 @@ final class TableAdditions {
 
     /** Entries lead to their rows by the primary key, so every index is built again. */
     private TableDescriptor withOtherKey(ConstraintDefinition.PrimaryKey key) {
-        List<Integer> ordinals = new ArrayList<>();
-        for (Name name : key.columns()) {
-            int ordinal = draft.ordinal(name.text()).orElseThrow();
-            IndexDefinitions.checkIndexable(draft.column(ordinal).type().kind(), name);
-            if (ordinals.contains(ordinal)) {
-                throw new SqlException(
-                        SqlState.DUPLICATE_COLUMN,
-                        "column \"" + name.text() + "\" appears twice in primary key constraint",
-                        name.position());
-            }
-            ordinals.add(ordinal);
-        }
+        List<IndexDescriptor.Column> columns =
+                IndexDefinitions.key(draft, key.index(), session.settings()).columns();
         String name = key.name().map(Name::text).orElse(draft.name() + "_pkey");
         if (!name.equals(draft.primaryKeyName())) {
             IndexDefinitions.checkNameFree(draft, name, key.position());
         }
         key.name().ifPresent(given -> ConstraintDefinitions.checkNameFree(draft, given));
         // It precedes the copies, so that a duplicate key is reported under its name.
-        TableDescriptor table =
-                draft.with(ChangePhases.wholeRows(draft, draft.nextIndexId(), name, ordinals));
+        TableDescriptor table = draft.with(draft.toBuilder()
+                .key(columns, key.index().options().bucketCount())
+                .build()
+                .primaryIndex()
+                .withId(draft.nextIndexId())
+                .withName(name));
         for (IndexDescriptor index : before.indexes()) {
             table = table.with(index.withId(table.nextIndexId()));
         }

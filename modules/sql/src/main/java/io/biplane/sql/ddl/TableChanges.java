@@ -92,6 +92,8 @@ public final class TableChanges {
             case Statement.DropIndex drop -> owner(catalog, path, drop.index(), drop.isIfExists());
             case TableChange.RenameIndex rename ->
                 owner(catalog, path, rename.index(), rename.isIfExists());
+            case TableChange.SetIndexHidden set ->
+                owner(catalog, path, set.index(), set.isIfExists());
             case TableChange.Truncate truncate ->
                 ConstraintDependencies.truncated(
                         catalog,
@@ -169,6 +171,11 @@ public final class TableChanges {
                                             TableEditor.keyIsFixed("dropping a primary key", name)),
                             drop.isCascade());
                 });
+            case TableChange.SetIndexHidden set ->
+                edit(
+                        table,
+                        change,
+                        editor -> editor.setIndexHidden(set.index().name(), set.isHidden()));
             case TableChange.RenameIndex rename ->
                 edit(
                         table,

@@ -5,22 +5,21 @@ import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Binder;
-import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
-import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.Computed;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.parse.Unparser;
-import io.biplane.sql.pgcatalog.ConstraintText;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextSettings;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** Descriptors from CREATE TABLE and back. Pure. */
+/** Descriptors from CREATE TABLE. Pure. */
 final class TableDefinitions {
     /** Source: PostgreSQL's limit. */
     private static final int COLUMNS_MAX = 1_600;
@@ -44,20 +43,34 @@ final class TableDefinitions {
                         "duplicate column name: \"" + definition.name().text() + "\"",
                         definition.name().position());
             }
-            columns.add(
-                    column(definition, columns.size() + 1, create.primaryKey(), objects, settings));
+            columns.add(column(
+                    definition,
+                    columns.size() + 1,
+                    create.primaryKey()
+                            .map(ConstraintDefinition.PrimaryKey::columns)
+                            .orElse(List.of()),
+                    objects,
+                    settings));
         }
-        List<Integer> keyOrdinals = keyOrdinals(create, columns);
-        TableDescriptor table = keyOrdinals.isEmpty()
+        TableDescriptor table = create.primaryKey().isEmpty()
                 ? keyless(create.name(), columns)
-                : new TableDescriptor(0, 1, create.name().table(), columns, keyOrdinals);
-        for (ConstraintDefinition constraint : create.constraints()) {
-            if (constraint instanceof ConstraintDefinition.PrimaryKey key
-                    && key.name().isPresent()) {
-                table = table.toBuilder()
-                        .primaryKeyName(key.name().get().text())
-                        .build();
-            }
+                : new TableDescriptor(0, 1, create.name().table(), columns, List.of());
+        for (int i = 0; i < columns.size(); i++) {
+            table = ColumnRules.withExpression(table, i, create.columns().get(i), settings);
+        }
+        table = ColumnFamilies.assigned(table);
+        if (create.primaryKey().isPresent()) {
+            Statement.IndexDefinition written = create.primaryKey().get().index();
+            IndexDefinitions.KeyColumns key = IndexDefinitions.key(table, written, settings);
+            table = key.table().toBuilder()
+                    .key(key.columns(), written.options().bucketCount())
+                    .primaryKeyName(written.name().map(Name::text).orElse(table.primaryKeyName()))
+                    .build();
+        }
+        if (create.isSchemaLocked()) {
+            TreeMap<String, String> parameters = new TreeMap<>(table.parameters());
+            parameters.put("schema_locked", "true");
+            table = table.toBuilder().parameters(parameters).build();
         }
         for (Statement.IndexDefinition index : create.indexes()) {
             table = IndexDefinitions.add(table, index, settings);
@@ -93,6 +106,7 @@ final class TableDefinitions {
         }
     }
 
+    /** The expression of a computed column is unchecked: see {@link ColumnRules#withExpression}. */
     static ColumnDescriptor column(
             Statement.ColumnDefinition definition,
             int id,
@@ -102,40 +116,32 @@ final class TableDefinitions {
         String name = definition.name().text();
         boolean isKey = primaryKey.stream().anyMatch(key -> key.text().equals(name));
         ColumnDescriptor column = new ColumnDescriptor(
-                id,
-                name,
-                objects.type(definition),
-                !definition.isNotNull() && !isKey && !ColumnObjects.hasSequence(definition),
-                false,
-                Optional.empty());
-        return definition
-                .defaultValue()
-                .map(value -> column.withDefault(Binder.defaultSql(value, column, settings)))
-                .orElse(column);
-    }
-
-    private static List<Integer> keyOrdinals(
-            Statement.CreateTable create, List<ColumnDescriptor> columns) {
-        List<Integer> ordinals = new ArrayList<>();
-        for (Name key : create.primaryKey()) {
-            int ordinal = ordinal(columns, key.text());
-            if (ordinal < 0) {
-                throw new SqlException(
-                        SqlState.UNDEFINED_COLUMN,
-                        "column \"" + key.text() + "\" does not exist",
-                        key.position());
-            }
-            IndexDefinitions.checkIndexable(columns.get(ordinal).type().kind(), key);
-            if (ordinals.contains(ordinal)) {
-                throw new SqlException(
-                        SqlState.DUPLICATE_COLUMN,
-                        "index \"" + create.name().table() + "_pkey\" contains duplicate column \""
-                                + key.text() + "\"",
-                        key.position());
-            }
-            ordinals.add(ordinal);
+                        id,
+                        name,
+                        objects.type(definition),
+                        !definition.isNotNull() && !isKey && !objects.isNumbered(definition),
+                        definition.isHidden(),
+                        objects.serialDefault(definition))
+                .withFamily(definition.family().map(family -> family.name().text()))
+                .withComputed(definition
+                        .generation()
+                        .map(how -> new Computed(
+                                how.isVirtual() ? Computed.Form.VIRTUAL : Computed.Form.STORED,
+                                Unparser.unparse(how.expr()))));
+        if (column.isVirtual() && column.family().isPresent()) {
+            throw new SqlException(
+                    SqlState.INVALID_TABLE_DEFINITION,
+                    "virtual computed column \"" + name + "\" cannot be part of a family",
+                    definition.name().position());
         }
-        return ordinals;
+        return ColumnRules.withOnUpdate(
+                definition
+                        .defaultValue()
+                        .map(value ->
+                                column.withDefault(Binder.defaultSql(value, column, settings)))
+                        .orElse(column),
+                definition.onUpdate(),
+                settings);
     }
 
     private static int ordinal(List<ColumnDescriptor> columns, String name) {
@@ -145,48 +151,5 @@ final class TableDefinitions {
             }
         }
         return -1;
-    }
-
-    /** Text that creates the same table, in CockroachDB's layout. */
-    static String createStatement(CatalogSnapshot catalog, TableDescriptor table) {
-        StringBuilder text = new StringBuilder("CREATE TABLE ");
-        text.append(ObjectListing.name(table)).append(" (\n");
-        for (ColumnDescriptor column : table.columns()) {
-            if (column.isPublic() && !column.isHidden()) {
-                text.append("\t")
-                        .append(columnText(column))
-                        .append(ObjectListing.source(table, column, catalog))
-                        .append(",\n");
-            }
-        }
-        List<String> keys = new ArrayList<>();
-        table.keyOrdinals().forEach(o -> keys.add(Unparser.name(table.column(o).name()) + " ASC"));
-        List<String> rest = new ArrayList<>();
-        if (!table.column(table.keyOrdinals().get(0)).isHidden()) {
-            rest.add("CONSTRAINT " + Unparser.name(table.primaryKeyName()) + " PRIMARY KEY ("
-                    + String.join(", ", keys) + ")");
-        }
-        table.indexes().stream()
-                .filter(IndexDescriptor::isReadable)
-                .forEach(index -> rest.add(IndexDefinitions.text(table, index)));
-        table.constraints()
-                .all()
-                .forEach(one -> rest.add("CONSTRAINT " + Unparser.name(one.name()) + " "
-                        + ConstraintText.of(catalog, table, one, Unparser::name)));
-        if (rest.isEmpty()) {
-            int comma = text.lastIndexOf(",\n");
-            return (comma < 0 ? text : text.replace(comma, comma + 1, ""))
-                    .append(")")
-                    .toString();
-        }
-        return text.append("\t")
-                .append(String.join(",\n\t", rest))
-                .append("\n)")
-                .toString();
-    }
-
-    private static String columnText(ColumnDescriptor column) {
-        return Unparser.name(column.name()) + " " + column.type()
-                + (column.isNullable() ? " NULL" : " NOT NULL");
     }
 }

@@ -9,6 +9,7 @@ import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.CheckExpressions;
+import io.biplane.sql.bind.ComputedColumns;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraints;
@@ -116,19 +117,24 @@ final class TableEditor {
         switch (action) {
             case TableChange.DropColumn drop -> {
                 if (!drop.isIfExists() || table.ordinal(drop.column().text()).isPresent()) {
-                    dropColumn(drop.column(), drop.isCascade());
+                    dropColumn(column(table, drop.column()), drop.column(), drop.isCascade());
                 }
             }
             case TableChange.RenameColumn(Name column, Name name) -> renameColumn(column, name);
             case TableChange.SetDefault set -> {
                 ColumnDescriptor column = column(table, set.column());
                 checkNoIdentity(column, set.column());
+                set.value()
+                        .ifPresent(value -> ColumnRules.checkNotComputed(
+                                column, "a DEFAULT expression", value.position()));
                 replace(column.withDefault(set.value()
                         .map(value -> objects()
                                 .withSequencesResolved(
                                         Binder.defaultSql(value, column, session.settings()),
                                         table.databaseId()))));
             }
+            case TableChange.SetProperty set ->
+                table = ColumnRules.changed(table, set, session.settings());
             case TableChange.DropNotNull(Name column) -> dropNotNull(column);
             case TableChange.SetType set -> setType(set);
             case TableChange.DropConstraint drop -> {
@@ -194,9 +200,7 @@ final class TableEditor {
     }
 
     private void replace(ColumnDescriptor column) {
-        List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
-        columns.set(ordinal(column), column);
-        table = table.toBuilder().columns(columns).build();
+        table = table.withColumn(column);
     }
 
     private void replace(Constraints constraints) {
@@ -204,12 +208,12 @@ final class TableEditor {
     }
 
     /** The indexes and constraints that use the column go with it, as in PostgreSQL. */
-    private void dropColumn(Name name, boolean isCascade) {
-        ColumnDescriptor column = column(table, name);
+    private void dropColumn(ColumnDescriptor column, Name name, boolean isCascade) {
         int ordinal = ordinal(column);
         if (table.isKeyColumn(ordinal)) {
             throw keyIsFixed("dropping a column of the primary key", name);
         }
+        dropReaders(ordinal, name, isCascade);
         new ObjectDependencies(objects())
                 .dropColumn(table, column, isCascade)
                 .forEach(this::replace);
@@ -234,9 +238,44 @@ final class TableEditor {
         replace(column.withState(ElementState.WRITE_ONLY).withNullable(true));
     }
 
+    /** Drops the computed columns that read a column. Those of indexes need no CASCADE. */
+    private void dropReaders(int ordinal, Name name, boolean isCascade) {
+        for (int reader : ComputedColumns.readers(table, ordinal)) {
+            ColumnDescriptor column = table.column(reader);
+            if (!isCascade && column.isPublic() && !HiddenKeyColumns.isOfIndex(table, reader)) {
+                throw SqlError.of(
+                                SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+                                "cannot drop column \"" + name.text()
+                                        + "\" because computed column \"" + column.name()
+                                        + "\" depends on it")
+                        .at(name.position())
+                        .hint("Use DROP ... CASCADE to drop the dependent objects too.")
+                        .toException();
+            }
+            dropColumn(column, name, isCascade);
+        }
+    }
+
+    void setIndexHidden(Name name, boolean isHidden) {
+        if (isHidden && table.index(name.text()).isEmpty()) {
+            throw SqlError.unsupported(
+                            "a primary index that is not visible",
+                            "Hide a secondary index.",
+                            name.position())
+                    .toException();
+        }
+        table.index(name.text())
+                .ifPresent(index -> table =
+                        table.replacing(index.withOptions(index.options().withHidden(isHidden))));
+    }
+
     void dropIndex(IndexDescriptor index, boolean isCascade) {
         ConstraintDependencies.dropIndex(catalog(), table, index, isCascade).forEach(this::replace);
         table = table.replacing(index.withState(ElementState.WRITE_ONLY));
+        HiddenKeyColumns.unused(table, index.ordinals())
+                .forEach(ordinal -> replace(table.column(ordinal)
+                        .withState(ElementState.WRITE_ONLY)
+                        .withNullable(true)));
     }
 
     static SqlException keyIsFixed(String what, Name at) {
@@ -252,6 +291,7 @@ final class TableEditor {
         checkColumnFree(table, name);
         new ObjectDependencies(objects()).checkUnusedByViews(table, Optional.of(column), "rename");
         replace(column.withName(name.text()));
+        table = ColumnRules.renamed(table, old.text(), name.text());
         table = withPredicatesRenamed(
                 ConstraintDependencies.renameColumn(table, old.text(), name.text()),
                 old.text(),
@@ -333,12 +373,8 @@ final class TableEditor {
                 || table.index(name).filter(IndexDescriptor::isUnique).isPresent();
     }
 
-    static boolean hasPrimaryKey(TableDescriptor table) {
-        return !table.column(table.keyOrdinals().get(0)).isHidden();
-    }
-
     private static boolean isPrimaryKey(TableDescriptor table, String name) {
-        return hasPrimaryKey(table) && table.primaryKeyName().equals(name);
+        return table.hasPrimaryKey() && table.primaryKeyName().equals(name);
     }
 
     /** Fails with 42704. */

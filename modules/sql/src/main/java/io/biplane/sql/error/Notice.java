@@ -8,6 +8,12 @@ public record Notice(Severity severity, SqlError what) {
         WARNING
     }
 
+    public static final Notice INVERTED_INDEX = new Notice(
+            Severity.NOTICE,
+            SqlError.of(
+                    SqlState.SUCCESSFUL_COMPLETION,
+                    "an inverted index is only recorded in the catalog: queries never read it"));
+
     /** A table's storage parameter was given that means nothing here. */
     public static Notice ignored(String parameter) {
         return new Notice(

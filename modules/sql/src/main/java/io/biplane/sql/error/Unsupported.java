@@ -65,8 +65,6 @@ public enum Unsupported {
     DATABASE_OPTION(
             "%s in CREATE DATABASE",
             "Leave it out: databases use UTF8 and the C locale, and have no owner."),
-    DESCENDING_KEY(
-            "DESC in a primary key", "Leave it out: keys are read in both directions alike."),
     INTERVAL_FIELD("a field after an interval", "Write the unit into the text: INTERVAL '1 day'."),
     CHANGE_IN_TRANSACTION(
             "%s in a transaction that has not created the table",

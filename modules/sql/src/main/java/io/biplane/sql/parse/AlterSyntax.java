@@ -63,6 +63,12 @@ public final class AlterSyntax {
             if (context.otherAction() != null) {
                 throw unsupported("ALTER INDEX", context.otherAction());
             }
+            if (context.indexVisibility() != null) {
+                return new TableChange.SetIndexHidden(
+                        isIfExists,
+                        index(context.indexName()),
+                        IndexBuilder.isHidden(context.indexVisibility()));
+            }
             return new TableChange.RenameIndex(
                     isIfExists, index(context.indexName()), Names.name(context.newName));
         }
@@ -91,7 +97,9 @@ public final class AlterSyntax {
                 RangeBuilder.expect("valid", context.valid);
             }
             return new TableChange.AddConstraint(
-                    tables.constraint(context.tableConstraint()), context.valid != null);
+                    tables.constraint(context.tableConstraint()),
+                    context.valid != null,
+                    context.tableConstraint().constraintIfNotExists() != null);
         }
         if (context.columnDefinition() != null) {
             List<ConstraintDefinition> constraints = new ArrayList<>();
@@ -122,6 +130,18 @@ public final class AlterSyntax {
     private Action action(Name column, BiplaneSqlParser.ColumnActionContext context) {
         if (context.otherAction() != null) {
             throw unsupported("ALTER COLUMN", context.otherAction());
+        }
+        if (context.onUpdateChange() != null) {
+            return new TableChange.SetOnUpdate(
+                    column,
+                    Optional.ofNullable(context.onUpdateChange().onUpdate())
+                            .map(clause -> exprs.expr(clause.expr())));
+        }
+        if (context.visibilityChange() != null) {
+            return new TableChange.SetHidden(column, context.visibilityChange().NOT() != null);
+        }
+        if (context.dropStored() != null) {
+            return new TableChange.DropStored(column);
         }
         Optional<Expr> expr = Optional.ofNullable(context.expr()).map(exprs::expr);
         if (context.typeName() != null) {
@@ -162,6 +182,9 @@ public final class AlterSyntax {
             case TableChange.RenameIndex rename ->
                 "ALTER INDEX " + ifExists(rename.isIfExists()) + unparse(rename.index())
                         + " RENAME TO " + name(rename.name());
+            case TableChange.SetIndexHidden set ->
+                "ALTER INDEX " + ifExists(set.isIfExists()) + unparse(set.index())
+                        + (set.isHidden() ? " NOT VISIBLE" : " VISIBLE");
             case Statement.DropIndex drop ->
                 "DROP INDEX " + ifExists(drop.isIfExists()) + unparse(drop.index())
                         + cascade(drop.isCascade());
@@ -195,7 +218,7 @@ public final class AlterSyntax {
                 yield text.toString();
             }
             case TableChange.AddConstraint add ->
-                "ADD " + TableUnparser.constraint(add.constraint())
+                "ADD " + TableUnparser.constraint(add.constraint(), add.isIfNotExists())
                         + (add.isNotValid() ? " NOT VALID" : "");
             case TableChange.DropColumn drop ->
                 "DROP COLUMN " + ifExists(drop.isIfExists()) + name(drop.column())
@@ -217,6 +240,15 @@ public final class AlterSyntax {
             case TableChange.SetType set ->
                 "ALTER COLUMN " + name(set.column()) + " TYPE " + ExprUnparser.type(set.type())
                         + Unparser.clause(" USING ", set.using());
+            case TableChange.SetOnUpdate set ->
+                "ALTER COLUMN " + name(set.column())
+                        + set.value()
+                                .map(value -> " SET ON UPDATE " + Unparser.unparse(value))
+                                .orElse(" DROP ON UPDATE");
+            case TableChange.SetHidden(Name column, boolean isHidden) ->
+                "ALTER COLUMN " + name(column) + (isHidden ? " SET NOT VISIBLE" : " SET VISIBLE");
+            case TableChange.DropStored(Name column) ->
+                "ALTER COLUMN " + name(column) + " DROP STORED";
             case TableChange.SetNotNull(Name column) ->
                 "ALTER COLUMN " + name(column) + " SET NOT NULL";
             case TableChange.DropNotNull(Name column) ->
@@ -226,16 +258,16 @@ public final class AlterSyntax {
 
     /** A constraint without the list that names its column. */
     private static String onColumn(ConstraintDefinition constraint) {
-        String text = TableUnparser.constraint(constraint);
+        String text = TableUnparser.constraint(constraint, false);
         return switch (constraint) {
             case ConstraintDefinition.ForeignKey key ->
                 text.replace("FOREIGN KEY " + Unparser.names(key.columns()) + " ", "");
             case ConstraintDefinition.Check _ -> text;
             case ConstraintDefinition.PrimaryKey _, ConstraintDefinition.Unique _ ->
                 constraint.name().map(name -> "CONSTRAINT " + name(name) + " ").orElse("")
-                        + (constraint instanceof ConstraintDefinition.Unique
-                                ? "UNIQUE"
-                                : "PRIMARY KEY");
+                        + (constraint instanceof ConstraintDefinition.PrimaryKey key
+                                ? "PRIMARY KEY" + Unparser.sharding(key.index().options())
+                                : "UNIQUE");
         };
     }
 

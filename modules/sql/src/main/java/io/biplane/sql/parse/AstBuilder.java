@@ -62,6 +62,12 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.CreateTableContext create) {
             return new TableBuilder(exprs).create(create);
         }
+        if (kind instanceof BiplaneSqlParser.ShowIndexesContext show) {
+            return IndexBuilder.show(show);
+        }
+        if (kind instanceof BiplaneSqlParser.ShowCreateAllContext show) {
+            return TableBuilder.showAll(show);
+        }
         if (kind instanceof BiplaneSqlParser.CreateIndexContext create) {
             return new IndexBuilder(exprs).create(create);
         }

@@ -41,23 +41,6 @@ final class RefusedClauses implements ParseTreeListener {
     private static @Nullable String feature(int rule) {
         return switch (rule) {
             // Tables
-            case BiplaneSqlParser.RULE_computed -> "a computed column";
-            case BiplaneSqlParser.RULE_onUpdate -> "ON UPDATE of a column";
-            case BiplaneSqlParser.RULE_notVisible -> "a hidden column";
-            case BiplaneSqlParser.RULE_columnFamily -> "FAMILY on a column";
-            case BiplaneSqlParser.RULE_constraintIfNotExists -> "ADD CONSTRAINT IF NOT EXISTS";
-            case BiplaneSqlParser.RULE_indexExpression -> "an index on an expression";
-            case BiplaneSqlParser.RULE_operatorClass -> "an operator class";
-            case BiplaneSqlParser.RULE_indexNulls -> "NULLS FIRST or LAST in an index";
-            case BiplaneSqlParser.RULE_inverted -> "an inverted index";
-            case BiplaneSqlParser.RULE_hashSharding -> "a hash-sharded index";
-            case BiplaneSqlParser.RULE_indexParameters -> "a storage parameter of an index";
-            case BiplaneSqlParser.RULE_indexVisibility -> "the visibility of an index";
-            case BiplaneSqlParser.RULE_onUpdateChange -> "changing ON UPDATE";
-            case BiplaneSqlParser.RULE_visibilityChange -> "changing the visibility of a column";
-            case BiplaneSqlParser.RULE_dropStored -> "DROP STORED";
-            case BiplaneSqlParser.RULE_showIndexes -> "SHOW INDEX";
-            case BiplaneSqlParser.RULE_showCreateAll -> "SHOW CREATE ALL";
             // Schema changes
             case BiplaneSqlParser.RULE_alterPrimaryKey -> "ALTER PRIMARY KEY";
             case BiplaneSqlParser.RULE_parameterChange -> "changing a storage parameter";

@@ -1,6 +1,8 @@
 package io.biplane.sql.parse;
 
 import io.biplane.base.redact.UriCredentials;
+import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -152,5 +154,11 @@ public final class SqlParser {
                 RecognitionException cause) {
             throw SqlParser.syntaxError((Token) offendingSymbol);
         }
+    }
+
+    /** An expression that a descriptor holds as text. */
+    public static Expr expression(String sql) {
+        Statement.Select select = (Statement.Select) parse("SELECT " + sql).statement();
+        return ((Query.Value) ((Query.Block) select.body()).projection().items().getFirst()).expr();
     }
 }

@@ -3,7 +3,9 @@ package io.biplane.sql.parse;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.ConstraintDefinition.Action;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.IndexOptions;
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -15,7 +17,9 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** CREATE TABLE, and the definitions of columns and constraints, from their parse trees. */
 @NullMarked
@@ -30,14 +34,17 @@ final class TableBuilder {
         List<Statement.ColumnDefinition> columns = new ArrayList<>();
         List<ConstraintDefinition> constraints = new ArrayList<>();
         List<Statement.IndexDefinition> indexes = new ArrayList<>();
+        List<BiplaneSqlParser.FamilyElementContext> families = new ArrayList<>();
         for (BiplaneSqlParser.TableElementContext element : context.tableElement()) {
             List<ConstraintDefinition> found = new ArrayList<>();
             if (element instanceof BiplaneSqlParser.ColumnElementContext column) {
                 columns.add(column(column.columnDefinition(), found));
             } else if (element instanceof BiplaneSqlParser.ConstraintElementContext constraint) {
-                found.add(constraint(constraint.tableConstraint()));
+                found.add(constraint(constraint));
             } else if (element instanceof BiplaneSqlParser.IndexElementContext index) {
                 indexes.add(new IndexBuilder(exprs).index(index));
+            } else if (element instanceof BiplaneSqlParser.FamilyElementContext family) {
+                families.add(family);
             }
             for (ConstraintDefinition constraint : found) {
                 if (constraint instanceof ConstraintDefinition.Unique unique) {
@@ -48,15 +55,105 @@ final class TableBuilder {
                 }
             }
         }
+        for (int i = 0; i < families.size(); i++) {
+            assign(families.get(i), i, columns);
+        }
+        List<Name> ignored = new ArrayList<>();
+        boolean isSchemaLocked = false;
+        if (context.storageParameters() != null) {
+            for (BiplaneSqlParser.StorageParameterContext parameter :
+                    context.storageParameters().storageParameter()) {
+                if (Names.text(parameter.name()).equals("schema_locked")) {
+                    isSchemaLocked = isOn(parameter);
+                } else {
+                    ignored.add(ignored(parameter));
+                }
+            }
+        }
         return new Statement.CreateTable(
                 context.IF() != null,
                 Names.table(context.tableName()),
                 columns,
                 constraints,
                 indexes,
-                context.storageParameters() == null
-                        ? List.of()
-                        : ignored(context.storageParameters().storageParameter()));
+                ignored,
+                isSchemaLocked);
+    }
+
+    /** NOT VALID has no effect, because the table has no rows. */
+    private ConstraintDefinition constraint(BiplaneSqlParser.ConstraintElementContext element) {
+        if (element.valid != null && !element.valid.getText().equalsIgnoreCase("valid")) {
+            throw SqlParser.syntaxError(element.valid);
+        }
+        if (element.tableConstraint().constraintIfNotExists() != null) {
+            throw SqlParser.syntaxError(
+                    element.tableConstraint().constraintIfNotExists().getStart());
+        }
+        return constraint(element.tableConstraint());
+    }
+
+    /** Moves a FAMILY element to the columns that it lists. Source of the name: CockroachDB. */
+    private static void assign(
+            BiplaneSqlParser.FamilyElementContext element,
+            int number,
+            List<Statement.ColumnDefinition> columns) {
+        List<Name> members = Names.names(element.nameList().name());
+        Name family = element.name() == null
+                ? new Name(
+                        members.stream()
+                                .map(Name::text)
+                                .collect(Collectors.joining("_", "fam_" + number + "_", "")),
+                        Names.position(element))
+                : Names.name(element.name());
+        List<String> names =
+                columns.stream().map(column -> column.name().text()).toList();
+        for (Name member : members) {
+            int at = names.indexOf(member.text());
+            if (at < 0) {
+                throw new SqlException(
+                        SqlState.UNDEFINED_COLUMN,
+                        "column \"" + member.text() + "\" does not exist",
+                        member.position());
+            }
+            if (columns.get(at).family().isPresent()) {
+                throw new SqlException(
+                        SqlState.INVALID_TABLE_DEFINITION,
+                        "column \"" + member.text() + "\" is in two families",
+                        member.position());
+            }
+            columns.set(at, columns.get(at).in(new Statement.Family(family, true, true)));
+        }
+    }
+
+    private static boolean isOn(BiplaneSqlParser.StorageParameterContext parameter) {
+        String value = parameter.expr() == null
+                ? "on"
+                : parameter.expr().getText().replace("'", "").toLowerCase(Locale.ROOT);
+        return switch (value) {
+            case "on", "true", "t" -> true;
+            case "off", "false", "f" -> false;
+            default ->
+                throw new SqlException(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        "parameter \"" + Names.text(parameter.name())
+                                + "\" requires a Boolean value",
+                        Names.position(parameter));
+        };
+    }
+
+    static ShowDefinitions showAll(BiplaneSqlParser.ShowCreateAllContext context) {
+        if (context.kind == null) {
+            return context.TABLES() == null
+                    ? ShowDefinitions.CreateAll.SCHEMAS
+                    : ShowDefinitions.CreateAll.TABLES;
+        }
+        if (!context.kind.getText().equalsIgnoreCase("types")) {
+            throw unsupported(
+                    "SHOW CREATE ALL " + context.kind.getText(),
+                    "Use TABLES, SCHEMAS or TYPES.",
+                    context);
+        }
+        return ShowDefinitions.CreateAll.TYPES;
     }
 
     private static void rejectSecondPrimaryKey(
@@ -71,18 +168,14 @@ final class TableBuilder {
     }
 
     /** Source: CockroachDB takes the same without effect ("CREATE TABLE", storage parameters). */
-    private static List<Name> ignored(List<BiplaneSqlParser.StorageParameterContext> parameters) {
-        List<Name> names = new ArrayList<>();
-        for (BiplaneSqlParser.StorageParameterContext parameter : parameters) {
-            Name name = Names.name(parameter.name());
-            if (!name.text().equals("fillfactor") && !name.text().startsWith("autovacuum_")) {
-                throw Unsupported.TABLE_ELEMENT
-                        .at(Names.position(parameter), name.text())
-                        .toException();
-            }
-            names.add(name);
+    private static Name ignored(BiplaneSqlParser.StorageParameterContext parameter) {
+        Name name = Names.name(parameter.name());
+        if (!name.text().equals("fillfactor") && !name.text().startsWith("autovacuum_")) {
+            throw Unsupported.TABLE_ELEMENT
+                    .at(Names.position(parameter), name.text())
+                    .toException();
         }
-        return names;
+        return name;
     }
 
     /** @param constraints takes those that are written on the column, except NOT NULL */
@@ -93,16 +186,21 @@ final class TableBuilder {
         boolean isNotNull = false;
         Optional<Expr> defaultValue = Optional.empty();
         Optional<Statement.Identity> identity = Optional.empty();
+        Optional<Statement.Generation> generation = Optional.empty();
+        Optional<Expr> onUpdate = Optional.empty();
+        Optional<Statement.Family> family = Optional.empty();
+        boolean isHidden = false;
+        List<Statement.IndexColumn> alone =
+                List.of(new Statement.IndexColumn(column, Optional.empty(), false));
         for (BiplaneSqlParser.ColumnConstraintContext part : context.columnConstraint()) {
             Optional<Name> name = Optional.ofNullable(part.name()).map(Names::name);
             int position = Names.position(part);
             rejectDeferred(part.constraintTiming());
             if (part.PRIMARY() != null) {
-                constraints.add(
-                        new ConstraintDefinition.PrimaryKey(name, List.of(column), position));
+                constraints.add(IndexBuilder.primaryKey(
+                        name, alone, part.hashSharding(), part.indexParameters(), position));
             } else if (part.UNIQUE() != null) {
-                constraints.add(
-                        unique(name, List.of(new Statement.IndexColumn(column, false)), position));
+                constraints.add(unique(name, alone, position));
             } else if (part.CHECK() != null) {
                 constraints.add(
                         new ConstraintDefinition.Check(name, exprs.expr(part.expr()), position));
@@ -112,12 +210,46 @@ final class TableBuilder {
                 defaultValue = Optional.of(exprs.expr(part.expr()));
             } else if (part.identity() != null) {
                 identity = Optional.of(identity(part.identity()));
+            } else if (part.computed() != null) {
+                generation = Optional.of(generation(part.computed()));
+            } else if (part.onUpdate() != null) {
+                onUpdate = Optional.of(exprs.expr(part.onUpdate().expr()));
+            } else if (part.notVisible() != null) {
+                isHidden = true;
+            } else if (part.columnFamily() != null) {
+                family = Optional.of(family(part.columnFamily(), column));
             } else {
                 isNotNull |= part.NOT() != null;
             }
         }
         return new Statement.ColumnDefinition(
-                column, exprs.typeName(context.typeName()), isNotNull, defaultValue, identity);
+                column,
+                exprs.typeName(context.typeName()),
+                isNotNull,
+                defaultValue,
+                identity,
+                generation,
+                onUpdate,
+                isHidden,
+                family);
+    }
+
+    private Statement.Generation generation(BiplaneSqlParser.ComputedContext context) {
+        if (context.always != null) {
+            RangeBuilder.expect("always", context.always);
+        }
+        return new Statement.Generation(exprs.expr(context.expr()), context.VIRTUAL() != null);
+    }
+
+    private static Statement.Family family(
+            BiplaneSqlParser.ColumnFamilyContext context, Name column) {
+        boolean isCreate = context.CREATE() != null;
+        return new Statement.Family(
+                context.name() == null
+                        ? new Name("fam_" + column.text(), column.position())
+                        : Names.name(context.name()),
+                !isCreate || context.IF() != null,
+                isCreate);
     }
 
     private Statement.Identity identity(BiplaneSqlParser.IdentityContext context) {
@@ -137,7 +269,12 @@ final class TableBuilder {
         if (context.UNIQUE() != null) {
             return new ConstraintDefinition.Unique(new IndexBuilder(exprs)
                     .definition(
-                            name, true, context.indexColumns(), context.indexOptions(), position));
+                            name,
+                            true,
+                            false,
+                            context.indexColumns(),
+                            context.indexOptions(),
+                            position));
         }
         if (context.CHECK() != null) {
             return new ConstraintDefinition.Check(name, exprs.expr(context.expr()), position);
@@ -146,18 +283,18 @@ final class TableBuilder {
         if (context.references() != null) {
             return foreignKey(name, columns, context.references(), position);
         }
-        if (!context.nameList().DESC().isEmpty()) {
-            throw Unsupported.DESCENDING_KEY
-                    .at(Names.position(context.nameList()))
-                    .toException();
-        }
-        return new ConstraintDefinition.PrimaryKey(name, columns, position);
+        return IndexBuilder.primaryKey(
+                name,
+                IndexBuilder.keyColumns(context.nameList()),
+                context.hashSharding(),
+                context.indexParameters(),
+                position);
     }
 
     private static ConstraintDefinition unique(
             Optional<Name> name, List<Statement.IndexColumn> columns, int position) {
         return new ConstraintDefinition.Unique(new Statement.IndexDefinition(
-                name, true, columns, List.of(), Optional.empty(), position));
+                name, true, columns, List.of(), Optional.empty(), IndexOptions.PLAIN, position));
     }
 
     private static ConstraintDefinition foreignKey(

@@ -1,6 +1,7 @@
 package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
 
 import org.jspecify.annotations.NullMarked;
@@ -12,9 +13,34 @@ final class TableUnparser {
 
     static String column(Statement.ColumnDefinition column) {
         return Unparser.name(column.name().text()) + " " + ExprUnparser.type(column.type())
+                + (column.isHidden() ? " NOT VISIBLE" : "")
                 + (column.isNotNull() ? " NOT NULL" : "")
                 + Unparser.clause(" DEFAULT ", column.defaultValue())
-                + column.identity().map(TableUnparser::identity).orElse("");
+                + column.identity().map(TableUnparser::identity).orElse("")
+                + column.generation()
+                        .map(how -> " AS (" + ExprUnparser.unparse(how.expr())
+                                + (how.isVirtual() ? ") VIRTUAL" : ") STORED"))
+                        .orElse("")
+                + Unparser.clause(" ON UPDATE ", column.onUpdate())
+                + column.family().map(TableUnparser::family).orElse("");
+    }
+
+    private static String family(Statement.Family family) {
+        return (family.mayBeNew() ? " CREATE" : "")
+                + (family.mayBeNew() && family.mayExist() ? " IF NOT EXISTS" : "") + " FAMILY "
+                + Unparser.name(family.name().text());
+    }
+
+    static String show(ShowDefinitions show) {
+        return switch (show) {
+            case ShowDefinitions.TableIndexes of ->
+                "SHOW INDEXES FROM " + Unparser.table(of.table())
+                        + (of.hasComments() ? " WITH COMMENT" : "");
+            case ShowDefinitions.DatabaseIndexes of ->
+                "SHOW INDEXES FROM DATABASE " + Unparser.name(of.database().text())
+                        + (of.hasComments() ? " WITH COMMENT" : "");
+            case ShowDefinitions.CreateAll all -> "SHOW CREATE ALL " + all;
+        };
     }
 
     private static String identity(Statement.Identity identity) {
@@ -24,10 +50,11 @@ final class TableUnparser {
                         : " (" + ObjectUnparser.options(identity.options()).strip() + ")");
     }
 
-    static String constraint(ConstraintDefinition constraint) {
+    static String constraint(ConstraintDefinition constraint, boolean isIfNotExists) {
         return constraint
                         .name()
-                        .map(name -> "CONSTRAINT " + Unparser.name(name.text()) + " ")
+                        .map(name -> "CONSTRAINT " + (isIfNotExists ? "IF NOT EXISTS " : "")
+                                + Unparser.name(name.text()) + " ")
                         .orElse("")
                 + body(constraint);
     }
@@ -35,7 +62,7 @@ final class TableUnparser {
     private static String body(ConstraintDefinition constraint) {
         return switch (constraint) {
             case ConstraintDefinition.PrimaryKey key ->
-                "PRIMARY KEY " + Unparser.names(key.columns());
+                "PRIMARY KEY" + Unparser.columns(key.index());
             case ConstraintDefinition.Unique unique -> "UNIQUE" + Unparser.columns(unique.index());
             case ConstraintDefinition.Check check ->
                 "CHECK (" + ExprUnparser.unparse(check.condition()) + ")";

@@ -6,6 +6,7 @@ import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.IndexOptions;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
@@ -13,6 +14,7 @@ import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.ReplicationStatement;
+import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.ast.TableChange;
@@ -81,17 +83,25 @@ public final class Unparser {
             case Statement.CreateTable create -> {
                 List<String> elements = new ArrayList<>();
                 create.columns().forEach(column -> elements.add(TableUnparser.column(column)));
-                create.constraints().forEach(one -> elements.add(TableUnparser.constraint(one)));
+                create.constraints()
+                        .forEach(one -> elements.add(TableUnparser.constraint(one, false)));
                 create.indexes()
                         .forEach(index -> elements.add(
-                                (index.isUnique() ? "UNIQUE INDEX" : "INDEX") + index(index)));
+                                indexWords(index.isUnique(), index.options()) + index(index)));
+                List<String> parameters = new ArrayList<>();
+                create.ignored().forEach(one -> parameters.add(name(one.text())));
+                if (create.isSchemaLocked()) {
+                    parameters.add("schema_locked = true");
+                }
                 yield "CREATE TABLE " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
                         + table(create.name()) + " (" + String.join(", ", elements) + ")"
-                        + (create.ignored().isEmpty() ? "" : " WITH " + names(create.ignored()));
+                        + (parameters.isEmpty()
+                                ? ""
+                                : " WITH (" + String.join(", ", parameters) + ")");
             }
             case Statement.CreateIndex create -> {
                 Statement.IndexDefinition index = create.index();
-                yield (index.isUnique() ? "CREATE UNIQUE INDEX" : "CREATE INDEX")
+                yield "CREATE " + indexWords(index.isUnique(), index.options())
                         + (create.isIfNotExists() ? " IF NOT EXISTS" : "")
                         + index.name().map(name -> " " + name(name.text())).orElse("")
                         + " ON " + table(create.table()) + columns(index);
@@ -102,6 +112,7 @@ public final class Unparser {
                         + list(drop.names(), Unparser::table)
                         + (drop.isCascade() ? " CASCADE" : "");
             case Statement.ShowCreateTable(TableName name) -> "SHOW CREATE TABLE " + table(name);
+            case ShowDefinitions show -> TableUnparser.show(show);
             case Statement.ShowConstraints show -> "SHOW CONSTRAINTS FROM " + table(show.name());
             case Statement.ShowColumns(TableName name) -> "SHOW COLUMNS FROM " + table(name);
             case Statement.CreateDatabase(boolean isIfNotExists, Name name) ->
@@ -122,15 +133,65 @@ public final class Unparser {
         return index.name().map(name -> " " + name(name.text())).orElse("") + columns(index);
     }
 
+    /** Stored text as an element of an index's key: in parentheses, unless it is a plain call. */
+    public static String indexElement(String sql) {
+        return SqlParser.expression(sql) instanceof Expr.FunctionCall ? sql : "(" + bare(sql) + ")";
+    }
+
+    /** Stored text without the parentheses that canonical text has around an operator. */
+    public static String bare(String sql) {
+        if (!sql.startsWith("(") || !sql.endsWith(")")) {
+            return sql;
+        }
+        Expr expr = SqlParser.expression(sql);
+        return expr instanceof Expr.Row || !closesAtEnd(sql)
+                ? sql
+                : sql.substring(1, sql.length() - 1);
+    }
+
+    private static boolean closesAtEnd(String sql) {
+        String unquoted = sql.replaceAll("'[^']*+'|\"[^\"]*+\"", "");
+        int depth = 0;
+        for (int i = 0; i < unquoted.length() - 1; i++) {
+            depth += unquoted.charAt(i) == '(' ? 1 : unquoted.charAt(i) == ')' ? -1 : 0;
+            if (depth == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The words before the name of an index. */
+    public static String indexWords(boolean isUnique, IndexOptions options) {
+        return (isUnique ? "UNIQUE " : "") + (options.isInverted() ? "INVERTED INDEX" : "INDEX");
+    }
+
     static String columns(Statement.IndexDefinition index) {
         return " ("
                 + list(
                         index.columns(),
-                        column ->
-                                name(column.name().text()) + (column.isDescending() ? " DESC" : ""))
-                + ")"
+                        column -> column.expression()
+                                        .map(expr -> "(" + ExprUnparser.unparse(expr) + ")")
+                                        .orElseGet(() -> name(column.name().text()))
+                                + (column.isDescending() ? " DESC" : ""))
+                + (index.options().method() == IndexOptions.Method.TRIGRAM ? " gin_trgm_ops)" : ")")
+                + (index.options().bucketCount() > 0 ? " USING HASH" : "")
                 + (index.storing().isEmpty() ? "" : " STORING " + names(index.storing()))
-                + clause(" WHERE ", index.where());
+                + bucketCount(index.options())
+                + clause(" WHERE ", index.where())
+                + (index.options().isHidden() ? " NOT VISIBLE" : "");
+    }
+
+    /** The clause after the columns of a primary key; empty unless it is hash-sharded. */
+    public static String sharding(IndexOptions options) {
+        return options.bucketCount() > 0 ? " USING HASH" + bucketCount(options) : "";
+    }
+
+    /** The WITH clause of an index; empty unless it is hash-sharded. */
+    public static String bucketCount(IndexOptions options) {
+        return options.bucketCount() > 0
+                ? " WITH (bucket_count=" + options.bucketCount() + ")"
+                : "";
     }
 
     private static String session(Statement.Session session) {

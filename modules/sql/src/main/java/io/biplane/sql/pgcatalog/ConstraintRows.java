@@ -2,7 +2,6 @@ package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.ast.ConstraintDefinition.Action;
 import io.biplane.sql.catalog.Constraint;
-import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.pgcatalog.ListedConstraint.Type;
@@ -181,10 +180,8 @@ final class ConstraintRows {
 
     private static int positionInKey(Reference reference, int column) {
         List<Integer> key = reference.isToPrimaryKey()
-                ? reference.parent().keyOrdinals()
-                : reference.uniqueIndex().orElseThrow().columns().stream()
-                        .map(IndexDescriptor.Column::ordinal)
-                        .toList();
+                ? reference.parent().declaredKey()
+                : reference.uniqueIndex().orElseThrow().declaredOrdinals();
         return key.indexOf(reference.parentOrdinals().get(column)) + 1;
     }
 

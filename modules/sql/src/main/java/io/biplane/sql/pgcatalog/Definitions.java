@@ -1,9 +1,11 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.Computed;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.scalar.PostgresKeywords;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.enums.EnumType;
@@ -37,7 +39,7 @@ final class Definitions {
                                 ? ""
                                 : EnumType.quoted(relation.schema()) + ".")
                 .append(PostgresKeywords.quoted(table.name()))
-                .append(" USING btree (");
+                .append(index.isInverted() ? " USING gin (" : " USING btree (");
         List<String> key = new ArrayList<>();
         for (IndexDescriptor.Column column : index.key()) {
             key.add(columnName(table, column.ordinal()) + (column.isDescending() ? " DESC" : ""));
@@ -72,7 +74,9 @@ final class Definitions {
     }
 
     static String columnName(TableDescriptor table, int ordinal) {
-        return PostgresKeywords.quoted(table.column(ordinal).name());
+        ColumnDescriptor column = table.column(ordinal);
+        String label = column.label(PostgresKeywords::quoted);
+        return column.isIndexExpression() ? Unparser.indexElement(label) : label;
     }
 
     /** A column's DEFAULT; PostgreSQL tells the type of text. An identity column has none. */
@@ -82,6 +86,11 @@ final class Definitions {
                 .map(sql -> sql.matches("'([^']|'')*'")
                         ? sql + "::" + column.type().kind().standardName()
                         : SequenceNames.shown(sql));
+    }
+
+    /** What {@code pg_attrdef} holds: the DEFAULT, or the expression of a computed column. */
+    static Optional<String> expressionOf(TableDescriptor table, ColumnDescriptor column) {
+        return column.computed().map(Computed::sql).or(() -> defaultOf(table, column));
     }
 
     private static String pseudoType(long oid) {

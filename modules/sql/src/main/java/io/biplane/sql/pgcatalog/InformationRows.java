@@ -1,6 +1,7 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.Computed;
 import io.biplane.sql.catalog.ObjectInfo;
 import io.biplane.sql.catalog.ObjectLinks;
 import io.biplane.sql.catalog.SequenceDefinition;
@@ -98,6 +99,7 @@ final class InformationRows {
                 "is_identity",
                 "identity_cycle",
                 "is_generated",
+                "generation_expression",
                 "is_updatable",
                 "identity_generation",
                 "identity_start",
@@ -165,7 +167,8 @@ final class InformationRows {
                 NO,
                 identity.isPresent() ? YES : NO,
                 identity.filter(SequenceDefinition::isCycle).isPresent() ? YES : NO,
-                "NEVER",
+                column.isComputed() ? "ALWAYS" : "NEVER",
+                text(column.computed().map(Computed::sql)),
                 relation.isSystem() || info.view().isPresent() ? NO : YES,
                 text(identity.map(
                         any -> info.isAlwaysIdentity(column.id()) ? "ALWAYS" : "BY DEFAULT")),

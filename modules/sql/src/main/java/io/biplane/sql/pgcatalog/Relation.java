@@ -21,6 +21,7 @@ record Relation(
      * @param stored positions in the table of columns that it holds beside its key
      * @param predicate which rows have entries, absent for all
      * @param isValid whether queries use it
+     * @param expressions those among its key columns
      */
     record Index(
             boolean isPrimary,
@@ -28,10 +29,12 @@ record Relation(
             List<IndexDescriptor.Column> key,
             List<Integer> stored,
             Optional<String> predicate,
-            boolean isValid) {
+            boolean isValid,
+            boolean isInverted,
+            List<String> expressions) {
         /** Whether it is a constraint, too, as each unique index is in CockroachDB. */
         boolean isConstraint() {
-            return isUnique && predicate.isEmpty();
+            return isUnique && predicate.isEmpty() && expressions.isEmpty();
         }
 
         /** Positions in the table of all columns, those of the key first. */

@@ -11,6 +11,7 @@ import io.biplane.sql.types.Null;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Rows about tables, their columns, indexes and constraints. */
 final class RelationRows {
@@ -77,7 +78,7 @@ final class RelationRows {
     /** A column as {@code pg_attribute} numbers it. */
     record Attribute(int number, ColumnDescriptor column) {}
 
-    /** Of a table those that are not hidden; of an index its own, numbered anew. */
+    /** Of a table those that its owner has declared; of an index its own, numbered anew. */
     static List<Attribute> columns(Relation relation) {
         List<Attribute> columns = new ArrayList<>();
         TableDescriptor table = relation.table();
@@ -86,12 +87,26 @@ final class RelationRows {
                 columns.add(new Attribute(columns.size() + 1, table.column(ordinal)));
             }
         } else {
-            for (int ordinal : table.visibleOrdinals()) {
+            for (int ordinal : declared(table)) {
                 ColumnDescriptor column = table.column(ordinal);
                 columns.add(new Attribute(column.id(), column));
             }
         }
         return columns;
+    }
+
+    private static List<Integer> declared(TableDescriptor table) {
+        return IntStream.range(0, table.columns().size())
+                .filter(ordinal -> {
+                    ColumnDescriptor column = table.column(ordinal);
+                    return column.isNamed()
+                            && !table.isRowId(ordinal)
+                            && !(column.isHidden()
+                                    && column.isComputed()
+                                    && column.name().startsWith("crdb_internal_"));
+                })
+                .boxed()
+                .toList();
     }
 
     static void attributes(SystemCatalog catalog, RowWriter out) {
@@ -112,6 +127,7 @@ final class RelationRows {
                 "atthasdef",
                 "attislocal",
                 "attcollation",
+                "attgenerated",
                 "attidentity");
         for (Relation relation : catalog.relations().all()) {
             for (Attribute attribute : columns(relation)) {
@@ -132,10 +148,13 @@ final class RelationRows {
                         type.storage(),
                         !relation.isIndex() && !column.isNullable(),
                         !relation.isIndex()
-                                && Definitions.defaultOf(relation.table(), column)
+                                && Definitions.expressionOf(relation.table(), column)
                                         .isPresent(),
                         true,
                         type.collation(),
+                        relation.isIndex() || !column.isComputed()
+                                ? ""
+                                : column.isVirtual() ? "v" : "s",
                         relation.isIndex() || !relation.table().info().isIdentity(column.id())
                                 ? ""
                                 : relation.table().info().isAlwaysIdentity(column.id())
@@ -149,9 +168,9 @@ final class RelationRows {
         out.columns("oid", "adrelid", "adnum", "adbin");
         for (TableDescriptor table :
                 catalog.snapshot().tables(catalog.database().id())) {
-            for (int ordinal : table.visibleOrdinals()) {
+            for (int ordinal : declared(table)) {
                 ColumnDescriptor column = table.column(ordinal);
-                Definitions.defaultOf(table, column)
+                Definitions.expressionOf(table, column)
                         .ifPresent(sql -> out.row(
                                 ObjectIds.part(table.id(), column.id()),
                                 ObjectIds.table(table.id()),
@@ -177,6 +196,7 @@ final class RelationRows {
                 "indcollation",
                 "indclass",
                 "indoption",
+                "indexprs",
                 "indpred");
         for (Relation relation : catalog.relations().all()) {
             if (relation.isIndex()) {
@@ -202,6 +222,8 @@ final class RelationRows {
                                 .toList(),
                         kinds.stream().map(kind -> 0L).toList(),
                         index.key().stream().map(RelationRows::option).toList(),
+                        text(Optional.of(String.join(", ", index.expressions()))
+                                .filter(all -> !all.isEmpty())),
                         text(index.predicate()));
             }
         }
@@ -215,9 +237,12 @@ final class RelationRows {
         return text.isPresent() ? text.get() : Null.NULL;
     }
 
-    /** The columns' numbers in {@code pg_attribute}. */
+    /** The columns' numbers in {@code pg_attribute}; 0 for an expression. */
     static List<Integer> numbers(TableDescriptor table, List<Integer> ordinals) {
-        return ordinals.stream().map(ordinal -> table.column(ordinal).id()).toList();
+        return ordinals.stream()
+                .map(table::column)
+                .map(column -> column.isIndexExpression() ? 0 : column.id())
+                .toList();
     }
 
     static void tables(SystemCatalog catalog, RowWriter out) {

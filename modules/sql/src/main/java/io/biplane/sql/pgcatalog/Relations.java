@@ -1,5 +1,6 @@
 package io.biplane.sql.pgcatalog;
 
+import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.pgcatalog.Relation.Index;
@@ -55,17 +56,21 @@ final class Relations {
 
     static List<Relation> indexes(TableDescriptor table) {
         List<Relation> indexes = new ArrayList<>();
-        boolean hasPrimaryKey = !table.column(table.keyOrdinals().get(0)).isHidden();
-        if (hasPrimaryKey) {
-            List<IndexDescriptor.Column> key = table.keyOrdinals().stream()
-                    .map(ordinal -> new IndexDescriptor.Column(ordinal, false))
-                    .toList();
+        if (table.hasPrimaryKey()) {
             indexes.add(new Relation(
                     ObjectIds.part(table.id(), table.primaryIndexId()),
                     table.primaryKeyName(),
                     table.info().schema(),
                     table,
-                    Optional.of(new Index(true, true, key, List.of(), Optional.empty(), true))));
+                    Optional.of(new Index(
+                            true,
+                            true,
+                            table.primaryIndex().declared(),
+                            List.of(),
+                            Optional.empty(),
+                            true,
+                            false,
+                            List.of()))));
         }
         for (IndexDescriptor index : table.indexes()) {
             indexes.add(new Relation(
@@ -76,10 +81,17 @@ final class Relations {
                     Optional.of(new Index(
                             false,
                             index.isUnique(),
-                            index.columns(),
+                            index.declared(),
                             index.stored(),
                             index.predicateSql(),
-                            index.isReadable()))));
+                            index.isReadable(),
+                            index.options().isInverted(),
+                            index.ordinals().stream()
+                                    .map(table::column)
+                                    .filter(ColumnDescriptor::isIndexExpression)
+                                    .map(column ->
+                                            column.computed().orElseThrow().sql())
+                                    .toList()))));
         }
         return indexes;
     }

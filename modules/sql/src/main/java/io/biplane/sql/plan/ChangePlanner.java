@@ -82,7 +82,9 @@ record ChangePlanner(
 
     private PhysicalPlan.Target target(TableDescriptor table) {
         return new PhysicalPlan.Target(
-                new StoredTable(tenantPrefix, table), PartialIndexes.of(table));
+                new StoredTable(tenantPrefix, table),
+                PartialIndexes.of(table),
+                DerivedColumns.of(table));
     }
 
     private PhysicalPlan.Rules rules(BoundConstraints constraints) {

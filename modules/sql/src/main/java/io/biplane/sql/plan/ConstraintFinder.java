@@ -66,8 +66,16 @@ final class ConstraintFinder {
     /** Without looking into ORs, but for those that list one column's values. */
     private static Found simple(StoredIndex index, List<Scalar> conjuncts) {
         ConstraintFinder finder = new ConstraintFinder(index, conjuncts);
-        KeyConstraint constraint = finder.constraint();
-        return new Found(constraint, List.copyOf(finder.rest));
+        boolean isShardGiven = index.bucketCount() == 0
+                || conjuncts.stream()
+                        .anyMatch(one -> equality(one, index.keyOrdinal(0)).isPresent());
+        KeyConstraint constraint = finder.constraint(isShardGiven ? 0 : 1);
+        if (isShardGiven || constraint.isAll()) {
+            return new Found(constraint, List.copyOf(finder.rest));
+        }
+        return ComputedKeys.sharded(index, ComputedKeys.shard(index), constraint, SPANS_MAX)
+                .map(sharded -> new Found(sharded, List.copyOf(finder.rest)))
+                .orElseGet(() -> new Found(KeyConstraint.ALL, conjuncts));
     }
 
     /** What each arm of the OR {@code chosen} allows together with the other conjuncts. */
@@ -132,10 +140,11 @@ final class ConstraintFinder {
         return arms;
     }
 
-    private KeyConstraint constraint() {
+    /** @param first the key column that the constraint begins at */
+    private KeyConstraint constraint(int first) {
         List<Alternatives> equalities = new ArrayList<>();
         long spanCount = 1;
-        int next = 0;
+        int next = first;
         while (next < index.keyLength()) {
             Optional<Alternatives> values = takeEquality(index.keyOrdinal(next), spanCount);
             if (values.isEmpty()) {

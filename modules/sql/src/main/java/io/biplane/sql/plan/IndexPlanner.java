@@ -1,5 +1,6 @@
 package io.biplane.sql.plan;
 
+import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlException;
@@ -55,13 +56,15 @@ final class IndexPlanner {
     /** Reads the rows that satisfy {@code conditions}, and few others. */
     PlanNode plan(List<Scalar> conditions, Required required) {
         StoredIndex primary = table.primary();
-        ConstraintFinder.Found found = ConstraintFinder.find(primary, conditions);
+        ConstraintFinder.Found found =
+                ConstraintFinder.find(primary, ComputedKeys.rewritten(primary, conditions));
         Choice best = choice(
-                scan(primary, found.constraint(), found.rest()),
-                found.constraint().weight(),
-                required);
+                scan(primary, found.constraint(), found.rest()), weight(primary, found), required);
         for (int i = 0; i < table.secondary().size() && !best.isPoints(); i++) {
-            if (!table.descriptor().indexes().get(i).isReadable()) {
+            IndexDescriptor described = table.descriptor().indexes().get(i);
+            if (!described.isReadable()
+                    || described.options().isHidden()
+                    || described.options().isInverted()) {
                 continue;
             }
             Optional<List<Scalar>> covered =
@@ -84,7 +87,13 @@ final class IndexPlanner {
                                 () -> new SqlException(
                                         SqlState.WRONG_OBJECT_TYPE,
                                         "index \"" + name
-                                                + "\" is a partial index that does not contain all the rows needed to execute this query"));
+                                                + (table.descriptor()
+                                                                .index(name)
+                                                                .filter(one -> one.options()
+                                                                        .isInverted())
+                                                                .isPresent()
+                                                        ? "\" is inverted and cannot be used for this query"
+                                                        : "\" is a partial index that does not contain all the rows needed to execute this query")));
                 return counted(secondary(table.secondary().get(i), conditions, covered, required)
                         .node());
             }
@@ -103,7 +112,8 @@ final class IndexPlanner {
     /** @param known conditions that all entries satisfy */
     private Choice secondary(
             StoredIndex index, List<Scalar> conditions, List<Scalar> known, Required required) {
-        ConstraintFinder.Found found = ConstraintFinder.find(index, conditions);
+        ConstraintFinder.Found found =
+                ConstraintFinder.find(index, ComputedKeys.rewritten(index, conditions));
         List<Scalar> early = new ArrayList<>();
         List<Scalar> late = new ArrayList<>();
         for (Scalar condition : found.without(known).rest()) {
@@ -112,8 +122,13 @@ final class IndexPlanner {
         PlanNode.Scan scan = scan(index, found.constraint(), early);
         return choice(
                 new PlanNode.IndexJoin(scan, table, conjunction(late)),
-                found.constraint().weight() + (PartialIndexes.isNarrow(known) ? 1 : 0),
+                weight(index, found) + (PartialIndexes.isNarrow(known) ? 1 : 0),
                 required);
+    }
+
+    /** A shard narrows nothing that the other columns do not. */
+    private static int weight(StoredIndex index, ConstraintFinder.Found found) {
+        return Math.max(0, found.constraint().weight() - 4 * index.firstDeclared());
     }
 
     private static Choice choice(PlanNode node, int weight, Required required) {

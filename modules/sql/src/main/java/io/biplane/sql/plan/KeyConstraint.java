@@ -27,8 +27,10 @@ public record KeyConstraint(
         this(equalities, low, high, List.of());
     }
 
-    /** What one of {@code arms} allows. */
-    static KeyConstraint anyOf(List<KeyConstraint> arms) {
+    /** What one of {@code constraints} allows. */
+    static KeyConstraint anyOf(List<KeyConstraint> constraints) {
+        List<KeyConstraint> arms =
+                constraints.stream().flatMap(one -> one.arms().stream()).toList();
         KeyConstraint first = arms.get(0);
         return new KeyConstraint(
                 first.equalities, first.low, first.high, arms.subList(1, arms.size()));

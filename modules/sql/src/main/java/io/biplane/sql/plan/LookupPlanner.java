@@ -1,11 +1,14 @@
 package io.biplane.sql.plan;
 
+import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.types.SqlType;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Turns a join into one that looks rows up, if all of a table stood on its right, keys of the join
@@ -31,8 +34,42 @@ final class LookupPlanner {
             return node;
         }
         return lookup(join, scan)
-                .<PlanNode>map(lookup -> new PlanNode.LookupJoin(join, scan, lookup))
+                .<PlanNode>map(lookup -> lookupJoin(join, scan, lookup))
                 .orElse(node);
+    }
+
+    /** The shard of a hash-sharded key becomes one more key of the join. */
+    private static PlanNode.LookupJoin lookupJoin(
+            PlanNode.Join join, PlanNode.Scan scan, List<Integer> lookup) {
+        StoredIndex index = scan.index();
+        if (index.bucketCount() == 0) {
+            return new PlanNode.LookupJoin(join, scan, lookup);
+        }
+        Scalar given = ComputedKeys.over(
+                ComputedKeys.shard(index),
+                index,
+                lookup.stream().map(join.left().keys()::get).toList());
+        Scalar held = new Scalar.Column(
+                index.keyOrdinal(0),
+                SqlType.INT8,
+                index.table().column(index.keyOrdinal(0)).name());
+        return new PlanNode.LookupJoin(
+                new PlanNode.Join(
+                        join.kind(),
+                        withKey(join.left(), given),
+                        withKey(join.right(), held),
+                        join.condition(),
+                        false),
+                scan,
+                Stream.concat(Stream.of(join.left().keys().size()), lookup.stream())
+                        .toList());
+    }
+
+    private static PlanNode.Side withKey(PlanNode.Side side, Scalar key) {
+        return new PlanNode.Side(
+                side.input(),
+                side.width(),
+                Stream.concat(side.keys().stream(), Stream.of(key)).toList());
     }
 
     private static boolean isWhole(PlanNode.Scan scan) {
@@ -63,10 +100,12 @@ final class LookupPlanner {
                 || node instanceof PlanNode.WorkScan;
     }
 
-    /** For each key column of the scan, which key of the join is it; empty if one is none. */
+    /**
+     * For each declared key column of the scan, which key of the join is it; empty if one is none.
+     */
     private static Optional<List<Integer>> lookup(PlanNode.Join join, PlanNode.Scan scan) {
         List<Integer> lookup = new ArrayList<>();
-        for (int i = 0; i < scan.index().keyLength(); i++) {
+        for (int i = scan.index().firstDeclared(); i < scan.index().keyLength(); i++) {
             int ordinal = scan.index().keyOrdinal(i);
             int found = -1;
             for (int key = 0; key < join.right().keys().size(); key++) {

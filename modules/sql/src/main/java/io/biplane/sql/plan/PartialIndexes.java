@@ -6,6 +6,7 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
+import io.biplane.sql.types.SqlType;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,10 @@ public final class PartialIndexes {
 
     private static Optional<Scalar> predicate(TableDescriptor table, int index) {
         IndexDescriptor descriptor = table.indexes().get(index);
-        return descriptor.predicateSql().map(sql -> Binder.indexPredicate(table, sql));
+        // An inverted index is never read, so no row has an entry in it.
+        return descriptor.options().isInverted()
+                ? Optional.of(new Scalar.Constant(false, SqlType.BOOL))
+                : descriptor.predicateSql().map(sql -> Binder.indexPredicate(table, sql));
     }
 
     /**

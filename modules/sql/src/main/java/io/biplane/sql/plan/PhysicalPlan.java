@@ -45,8 +45,8 @@ public record PhysicalPlan(
         Rules rules();
     }
 
-    /** A table that is written to, and its partial indexes. */
-    public record Target(StoredTable table, List<Partial> partial) {}
+    /** A table that is written to, its partial indexes, and the columns that writes fill in. */
+    public record Target(StoredTable table, List<Partial> partial, DerivedColumns derived) {}
 
     /** What a change enforces; see {@link BoundConstraints}. */
     public record Rules(
@@ -116,9 +116,13 @@ public record PhysicalPlan(
             List<Scalar> returning,
             Rules rules)
             implements Change {
-        /** Whether all columns are given, so that an UPSERT need not read. */
+        /** Whether all columns are given or computed, so that an UPSERT need not read. */
         public boolean isWhole() {
-            return given.size() == table().descriptor().columns().size();
+            int count = given.size();
+            for (Set computed : target.derived().computed()) {
+                count += given.contains(computed.ordinal()) ? 0 : 1;
+            }
+            return count == table().descriptor().columns().size();
         }
     }
 

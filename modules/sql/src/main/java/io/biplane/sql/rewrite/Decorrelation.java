@@ -156,7 +156,7 @@ final class Decorrelation {
                     .ifPresent(equality -> fixed.add(((Scalar.Column) equality.inner()).index()));
         }
         TableDescriptor descriptor = table.table();
-        return fixed.containsAll(descriptor.keyOrdinals());
+        return fixed.containsAll(descriptor.declaredKey());
     }
 
     /** {@code inner = outer}, the first over columns alone, the second over arguments alone. */

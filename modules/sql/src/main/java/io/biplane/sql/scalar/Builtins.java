@@ -41,6 +41,7 @@ public final class Builtins {
                         TextFunctions.all(),
                         TimeFunctions.all(),
                         JsonFunctions.all(),
+                        KeyFunctions.all(),
                         VolatileFunctions.all())
                 .flatMap(List::stream)
                 .forEach(Builtins::add);

@@ -14,6 +14,7 @@ import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.ZoneStatement;
@@ -141,9 +142,13 @@ record ObjectRules(
                 table(name).ifPresent(table -> table.requireAny(user));
             case Statement.ShowColumns(Query.TableName name) ->
                 table(name).ifPresent(table -> table.requireAny(user));
+            case ShowDefinitions.TableIndexes show ->
+                table(show.table()).ifPresent(table -> table.requireAny(user));
             case Statement.CreateDatabase _ -> {} // needs the system privilege CREATEDB
             case PrivilegeStatement _ -> {} // checks grant options and owners itself
-            case Statement.ShowTables _, Statement.ShowDatabases _ -> {} // lists what is visible
+            case Statement.ShowTables _,
+                    Statement.ShowDatabases _,
+                    ShowDefinitions _ -> {} // lists what is visible
         }
     }
 
@@ -157,6 +162,7 @@ record ObjectRules(
             case Statement.CreateIndex _,
                     Statement.DropIndex _,
                     TableChange.Alter _,
+                    TableChange.SetIndexHidden _,
                     TableChange.RenameIndex _ -> of(table).require(user, CREATE);
         }
         if (change instanceof TableChange.Alter alter) {
@@ -170,6 +176,7 @@ record ObjectRules(
                     case TableChange.DropColumn _,
                             TableChange.RenameColumn _,
                             TableChange.SetDefault _,
+                            TableChange.SetProperty _,
                             TableChange.SetNotNull _,
                             TableChange.DropNotNull _,
                             TableChange.SetType _,

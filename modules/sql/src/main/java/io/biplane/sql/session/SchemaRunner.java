@@ -7,6 +7,7 @@ import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
+import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.bind.BoundStatement;
@@ -14,6 +15,7 @@ import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.ddl.CopiedRows;
 import io.biplane.sql.ddl.GrantTargets;
+import io.biplane.sql.ddl.IntegerTypes;
 import io.biplane.sql.ddl.PrivilegeChanges;
 import io.biplane.sql.ddl.PrivilegeListing;
 import io.biplane.sql.ddl.SchemaChanger;
@@ -89,6 +91,9 @@ final class SchemaRunner {
     private SchemaSession session() {
         return new SchemaSession(
                 variables.textSettings(),
+                new IntegerTypes(
+                        variables.value("serial_normalization"),
+                        variables.number("default_int_size")),
                 view::evaluate,
                 view.user(),
                 view.path(),
@@ -350,6 +355,7 @@ final class SchemaRunner {
         boolean isList = switch (statement) {
             case Statement.ShowTables _,
                     Statement.ShowDatabases _,
+                    ShowDefinitions _,
                     ObjectStatement _,
                     PrivilegeStatement _ -> true;
             case Statement.ShowCreateTable _,

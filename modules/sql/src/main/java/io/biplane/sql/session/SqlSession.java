@@ -580,8 +580,8 @@ public final class SqlSession {
             WorkCounters work) {
         Statement statement = current.parsed().statement();
         injectRetryError();
-        if (statement instanceof Statement.CreateTable create) {
-            create.ignored().forEach(name -> notices.add(Notice.ignored(name.text())));
+        if (statement instanceof Statement.Schema schema) {
+            notices.addAll(SchemaStatements.notices(schema));
         }
         if (isAlone) {
             transaction.endIfUntouched();

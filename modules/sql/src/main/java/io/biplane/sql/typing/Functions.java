@@ -5,6 +5,7 @@ import io.biplane.sql.scalar.ArrayFunctions;
 import io.biplane.sql.scalar.Builtins;
 import io.biplane.sql.scalar.Function;
 import io.biplane.sql.scalar.JsonFunctions;
+import io.biplane.sql.scalar.KeyFunctions;
 import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.RegularExpression;
@@ -54,6 +55,7 @@ public final class Functions {
                 Operators.IS_NULL,
                 Operators.IS_TRUE,
                 Operators.IS_FALSE,
+                KeyFunctions.UNORDERED,
                 LikePattern.function(false),
                 LikePattern.function(true),
                 JsonFunctions.BUILD_ARRAY,
@@ -61,6 +63,9 @@ public final class Functions {
                 ArrayFunctions.JOINED);
         single.forEach(function -> FAMILIES.put(function.name(), kinds -> Optional.of(function)));
         FAMILIES.put("row", kinds -> Optional.of(RowFunctions.row(kinds)));
+        FAMILIES.put(
+                KeyFunctions.DATUMS_TO_BYTES,
+                kinds -> Optional.of(KeyFunctions.datumsToBytes(kinds)));
         FAMILIES.put("is_distinct", each(Operators::isDistinct));
         FAMILIES.put("greatest", each(kind -> Builtins.extreme(kind, 1)));
         FAMILIES.put("least", each(kind -> Builtins.extreme(kind, -1)));

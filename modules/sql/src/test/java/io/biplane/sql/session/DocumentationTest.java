@@ -85,6 +85,7 @@ class DocumentationTest {
                 "nullif",
                 "statement_timestamp",
                 "transaction_timestamp",
+                "unordered_unique_rowid",
                 "unique_rowid"));
         String page = Files.readString(PAGE, StandardCharsets.UTF_8);
         String section = page.substring(page.indexOf("## Functions"));

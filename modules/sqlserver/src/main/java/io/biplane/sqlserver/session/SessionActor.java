@@ -66,6 +66,10 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
     /** The release from which {@code allow_unsafe_internals} is off by default. */
     private static final ClusterVersion RESTRICTS_INTERNALS = new ClusterVersion(26, 1);
 
+    private static final Setting<String> SERIAL =
+            Setting.word(SettingNames.SERIAL, SettingScope.APPLICATION);
+    private static final Setting<Long> INT_BYTES =
+            Setting.integer("sql.defaults.default_int_size", SettingScope.APPLICATION);
     private static final Setting<ByteSize> WORKMEM =
             Setting.bytes(SettingNames.WORKMEM, SettingScope.APPLICATION);
 
@@ -157,6 +161,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         this.protocol = new ProtocolSession(session);
         SettingsSnapshot settings = setup.server().settings();
         session.setVariable("distsql", DISTSQL.in(settings));
+        session.setVariable("serial_normalization", SERIAL.in(settings));
+        session.setVariable("default_int_size", INT_BYTES.in(settings) == 4 ? "4" : "8");
         session.setVariable(
                 "distsql_workmem", String.valueOf(WORKMEM.in(settings).count()));
         if (MULTIPLE_MODIFICATIONS.in(settings)) {

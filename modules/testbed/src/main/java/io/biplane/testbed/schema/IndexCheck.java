@@ -10,6 +10,7 @@ import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
 import io.biplane.recovery.ingestion.Phase;
 import io.biplane.sql.bind.Binder;
+import io.biplane.sql.bind.ComputedColumns;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
@@ -40,8 +41,8 @@ import java.util.function.Function;
 
 /**
  * Compares each public index with the entries that its table's rows should have, and looks for NULL
- * in NOT NULL columns. Writes must have ended, and replicas caught up. A standby is read as of its
- * replicated time.
+ * in NOT NULL columns and for stale computed columns. Writes must have ended, and replicas caught
+ * up. A standby is read as of its replicated time.
  */
 public final class IndexCheck {
     private final StoredTables stores;
@@ -135,9 +136,23 @@ public final class IndexCheck {
                 return Optional.of(
                         table.name() + " has NULL in the NOT NULL column " + column.name());
             }
+            if (column.isPublic() && column.isComputed()) {
+                Evaluator value = Evaluator.of(ComputedColumns.bind(table, ordinal));
+                for (Object[] row : rows) {
+                    Object[] expected = row.clone();
+                    expected[ordinal] = value.evaluate(row, EvalContext.NONE);
+                    if (!stored.key(row).equals(stored.key(expected))
+                            || !Arrays.equals(stored.value(row), stored.value(expected))) {
+                        return Optional.of(
+                                table.name() + " has a stale value in the computed column "
+                                        + column.name() + " of row " + Arrays.toString(row));
+                    }
+                }
+            }
         }
         for (int i = 0; i < table.indexes().size(); i++) {
-            if (table.indexes().get(i).isReadable()) {
+            if (table.indexes().get(i).isReadable()
+                    && !table.indexes().get(i).options().isInverted()) {
                 Optional<String> difference =
                         difference(table.indexes().get(i), stored.secondary().get(i), rows);
                 if (difference.isPresent()) {

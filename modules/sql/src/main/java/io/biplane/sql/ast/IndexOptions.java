@@ -1,4 +1,4 @@
-package io.biplane.sql.catalog;
+package io.biplane.sql.ast;
 
 import org.jspecify.annotations.NullMarked;
 
