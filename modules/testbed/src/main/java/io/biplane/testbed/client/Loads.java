@@ -71,6 +71,10 @@ public final class Loads {
     private final Predicate<SimCluster> isSecure;
 
     private final Map<String, Load> loads = new LinkedHashMap<>();
+
+    /** By load, as its clients have it: the schedule of one that joined later is shifted. */
+    private final Map<String, LoadConfig> started = new LinkedHashMap<>();
+
     private final History history = new History();
     private final HistoryRecorder recorder;
     /** Simulation time from which samples and history count; -1 before the first load starts. */
@@ -326,6 +330,7 @@ public final class Loads {
 
     private void start(Load load, Schedule schedule) {
         LoadConfig config = load.config().withSchedule(schedule);
+        started.put(config.name(), config);
         for (String host : hostsOf(config.name())) {
             simulation.host(host).boot(services -> clientsOf(services, host, load, config));
         }
@@ -368,8 +373,8 @@ public final class Loads {
     }
 
     /**
-     * Has the clients of a load, started by {@link #start()}, connect to another virtual cluster.
-     * Once the loads are over it does nothing, so the final reads go where the clients were last.
+     * Has the clients of a started load connect to another virtual cluster. Once the loads are over
+     * it does nothing, so the final reads go where the clients were last.
      *
      * @param dnsTtlNanos after it, each client moves with its next connection; if empty, all give
      *     their connections up and move now
@@ -377,7 +382,7 @@ public final class Loads {
     public void move(Load load, String virtualCluster, Optional<Long> dnsTtlNanos) {
         if (!areOver) {
             load.moveTo(virtualCluster, number -> {
-                ClientConfig moved = clientConfig(load.config(), number);
+                ClientConfig moved = clientConfig(started.get(load.config().name()), number);
                 return dnsTtlNanos.isEmpty()
                         ? new SqlClient.Move(moved)
                         : new SqlClient.Redirect(moved, simulation.nowNanos() + dnsTtlNanos.get());
