@@ -55,7 +55,7 @@ final class LessonCommand implements Callable<Integer> {
             names = "--headless",
             description =
                     "Play the lesson at full speed and print its text and values. Exits with 1"
-                            + " if a step fails or a value is not as the lesson expects.")
+                            + " if a step fails, a value is not as the lesson expects, or the exercise's answer misses its goals.")
     private boolean isHeadless;
 
     @Option(names = "--source", description = "Print the file of a bundled lesson, to copy it.")

@@ -1,5 +1,7 @@
 package io.biplane.gateway.lesson;
 
+import static io.biplane.gateway.lesson.LessonPage.paragraphs;
+
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.console.ConsoleCommand;
 import io.biplane.gateway.lesson.LessonPage.Phase;
@@ -19,16 +21,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code \lesson}: shows the current page of a lesson, or goes on. Virtual time is paused between
- * steps, so the values do not depend on how fast a student reads.
+ * {@code \lesson}: shows a page of a lesson, moves between its pages, or checks its exercise.
+ * Virtual time is paused between steps, so the values do not depend on how fast a student reads.
  */
 public final class LessonCommand implements ConsoleCommand {
     public static final String NEXT = "\\lesson next";
+    public static final String CHECK = "\\lesson check";
+    public static final String SOLVE = "\\lesson solve";
 
-    public static final String HELP =
-            "\\lesson [next [N]]    show the lesson's page, or go on with N as your guess";
+    public static final String HELP = """
+            \\lesson [next [N] | back]    show the page, go on with N as your guess, or go back
+            \\lesson check | hint | answer | solve    the exercise; solve runs its answer\
+            """;
 
     private static final Pattern GO_ON = Pattern.compile("next(?:\\s+(\\d{1,4}))?");
+
+    private static final List<String> OF_EXERCISE = List.of("check", "hint", "answer", "solve");
 
     /** Runs before the first page, so that clients are connected and charts are not empty. */
     private static final long OPENING_NANOS = 5_000_000_000L;
@@ -41,13 +49,18 @@ public final class LessonCommand implements ConsoleCommand {
 
     private final Lesson lesson;
     private final SessionWatch watch;
-    private final Console console;
+    private final LessonSession session;
     private final List<StepRun> runs = new ArrayList<>();
 
-    /** Of the current step; the number of steps for the exercise. */
-    private int index;
+    /** The last page of each step that the student has left. Its size is the current step. */
+    private final List<LessonPage> finished = new ArrayList<>();
 
+    /** Index of the page that is shown: a step, then the exercise, then the recap. */
+    private int shown;
+
+    /** Of the current step. */
     private Phase phase = Phase.READING;
+
     private Optional<String> guess = Optional.empty();
     private List<Reading> readings = List.of();
     private long readyAtNanos = OPENING_NANOS + GAP_NANOS;
@@ -55,19 +68,21 @@ public final class LessonCommand implements ConsoleCommand {
     /** Of the line that started the running step. */
     private @Nullable Answer pending;
 
+    /** Null until the last step is left. */
+    private @Nullable ExerciseRun exercise;
+
     private volatile LessonPage page;
 
     /** Opens the lesson. The session must be at its zero. */
     public LessonCommand(Lesson lesson, SessionWatch watch, Console console) {
         this.lesson = lesson;
         this.watch = watch;
-        this.console = console;
+        this.session = new LessonSession(watch, console);
         lesson.steps()
-                .forEach(step ->
-                        runs.add(new StepRun(watch, console, step.acts(), this::onProgress)));
+                .forEach(step -> runs.add(new StepRun(session, step.acts(), _ -> onProgress())));
         watch.run().simulation().trace().onStateChange(this::onEvent);
-        time("pause");
-        time("run " + Amounts.duration(OPENING_NANOS));
+        session.time("pause");
+        session.time("run " + Amounts.duration(OPENING_NANOS));
         this.page = stepPage();
     }
 
@@ -86,34 +101,56 @@ public final class LessonCommand implements ConsoleCommand {
         Matcher next = GO_ON.matcher(rest);
         if (rest.isEmpty()) {
             answer.last(PageText.of(page));
-        } else if (!next.matches()) {
+        } else if (!next.matches() && !rest.equals("back") && !OF_EXERCISE.contains(rest)) {
             answer.error(HELP);
-        } else if (phase == Phase.RUNNING) {
-            answer.error("step " + (index + 1)
+        } else if (phase == Phase.RUNNING || exercise != null && exercise.isRunning()) {
+            answer.error((exercise == null ? "step " + (shown + 1) : "the check or the answer")
                     + " is still running; if time is paused, type \\time resume");
-        } else if (phase == Phase.EXERCISE) {
-            answer.error("the exercise is the last page of the lesson; \\q quits");
-        } else {
+        } else if (next.matches()) {
             next(Optional.ofNullable(next.group(1)).map(Integer::parseInt), answer);
+        } else if (!rest.equals("back")) {
+            exercise(rest, answer);
+        } else if (shown == 0) {
+            answer.error("this is the first page");
+        } else {
+            show(shown - 1, answer);
+        }
+    }
+
+    private void exercise(String word, Answer answer) {
+        if (exercise == null) {
+            answer.error("the exercise comes after step " + runs.size() + "; type " + NEXT);
+            return;
+        }
+        switch (word) {
+            case "check" -> exercise.check(answer);
+            case "solve" -> exercise.solve(answer);
+            case "hint" -> answer.last(PageText.ofHint(exercise.state()));
+            default -> answer.last(PageText.ofAnswer(exercise.state()));
         }
     }
 
     private void next(Optional<Integer> choice, Answer answer) {
-        List<Lesson.Choice> choices = step().question()
-                .filter(any -> phase == Phase.READING)
-                .map(Lesson.Question::choices)
-                .orElse(List.of());
+        boolean isCurrentStep = exercise == null && shown == finished.size();
+        boolean isUnrun = isCurrentStep && phase == Phase.READING;
+        List<Lesson.Choice> choices = isUnrun
+                ? step().question().map(Lesson.Question::choices).orElse(List.of())
+                : List.of();
         if (choice.filter(number -> number < 1 || number > choices.size()).isPresent()) {
             answer.error(
                     choices.isEmpty()
                             ? "this page has no question; type " + NEXT
                             : "guess a number from 1 to " + choices.size());
-        } else if (phase == Phase.READING && !step().acts().isEmpty()) {
+        } else if (isUnrun && !step().acts().isEmpty()) {
             guess = choice.map(number -> choices.get(number - 1).label());
             start(answer);
+        } else if (page.phase() == Phase.RECAP) {
+            answer.error("this is the last page of the lesson; \\q quits");
         } else {
-            turn();
-            answer.last(PageText.of(page));
+            if (isCurrentStep) {
+                finishStep();
+            }
+            show(shown + 1, answer);
         }
     }
 
@@ -121,42 +158,51 @@ public final class LessonCommand implements ConsoleCommand {
         phase = Phase.RUNNING;
         pending = answer;
         if (step().speed() != 1) {
-            time("x" + step().speed());
+            session.time("x" + step().speed());
         }
-        time("resume");
+        session.time("resume");
         long delayNanos = Math.max(0, readyAtNanos - watch.nowNanos());
-        watch.run().simulation().after(delayNanos, runs.get(index)::begin);
-        page = stepPage();
+        watch.run().simulation().after(delayNanos, run()::begin);
+        refresh();
     }
 
-    private void turn() {
-        index++;
+    private void finishStep() {
+        finished.add(stepPage());
         guess = Optional.empty();
         readings = List.of();
-        if (index < runs.size()) {
-            phase = Phase.READING;
-            page = stepPage();
-            return;
+        phase = Phase.READING;
+        if (finished.size() == runs.size()) {
+            exercise = new ExerciseRun(lesson.exercise(), session, runs, this::refresh);
+            session.time("resume");
         }
-        phase = Phase.EXERCISE;
-        time("resume");
-        page = new LessonPage(
-                lesson.title(),
-                index + 1,
-                index + 1,
-                phase,
-                "Exercise",
-                paragraphs(lesson.exercise()),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Optional.empty());
+    }
+
+    private void show(int index, Answer answer) {
+        shown = index;
+        refresh();
+        answer.last(PageText.of(page));
+    }
+
+    private void refresh() {
+        if (shown < finished.size()) {
+            page = finished.get(shown);
+        } else if (exercise == null) {
+            page = stepPage();
+        } else if (shown == runs.size()) {
+            page = LessonPage.ofExercise(lesson, exercise.state());
+        } else {
+            page = LessonPage.ofRecap(lesson, exercise.state(), finished);
+        }
     }
 
     private void onEvent(TraceEvent event) {
-        if (phase == Phase.RUNNING && event instanceof TraceEvent.StateChanged changed) {
-            runs.get(index).onStateChange(changed.change().kind());
+        if (!(event instanceof TraceEvent.StateChanged changed)) {
+            return;
+        }
+        if (exercise != null) {
+            exercise.onStateChange(changed.change().kind());
+        } else if (phase == Phase.RUNNING) {
+            run().onStateChange(changed.change().kind());
         }
     }
 
@@ -165,30 +211,35 @@ public final class LessonCommand implements ConsoleCommand {
         if (answer == null) {
             return;
         }
-        if (!runs.get(index).isOver()) {
-            page = stepPage();
+        if (!run().isOver()) {
+            refresh();
             return;
         }
         pending = null;
         phase = Phase.RESULT;
         readyAtNanos = watch.nowNanos() + GAP_NANOS;
         readings = step().reveals().stream()
-                .map(reveal -> Reading.of(reveal, watch.run(), runs))
+                .map(reveal -> Reading.of(
+                        reveal.value(), watch.run(), runs.get(reveal.step()).measurement(), runs))
                 .toList();
-        time("pause");
+        session.time("pause");
         if (step().speed() != 1) {
-            time("x1");
+            session.time("x1");
         }
-        page = stepPage();
+        refresh();
         answer.say(PageText.of(page), !page.wentAsExpected());
     }
 
     private Lesson.Step step() {
-        return lesson.steps().get(index);
+        return lesson.steps().get(finished.size());
+    }
+
+    private StepRun run() {
+        return runs.get(finished.size());
     }
 
     private LessonPage stepPage() {
-        StepRun run = runs.get(index);
+        StepRun run = run();
         List<Revealed> values = new ArrayList<>();
         for (int i = 0; i < readings.size(); i++) {
             Lesson.Reveal reveal = step().reveals().get(i);
@@ -201,8 +252,8 @@ public final class LessonCommand implements ConsoleCommand {
         boolean concludes = phase == Phase.RESULT && LessonPage.isAsExpected(run.stop(), values);
         return new LessonPage(
                 lesson.title(),
-                index + 1,
-                runs.size() + 1,
+                finished.size() + 1,
+                LessonPage.countOf(lesson),
                 phase,
                 step().title(),
                 paragraphs(step().explanation()),
@@ -210,7 +261,9 @@ public final class LessonCommand implements ConsoleCommand {
                 run.states(),
                 List.copyOf(values),
                 concludes ? paragraphs(step().conclusion()) : List.of(),
-                run.stop());
+                run.stop(),
+                Optional.empty(),
+                List.of());
     }
 
     private LessonPage.Prediction prediction(Lesson.Question question) {
@@ -223,13 +276,5 @@ public final class LessonCommand implements ConsoleCommand {
                                 !readings.isEmpty() && readings.get(0).fits(choice.when()))
                         .map(Lesson.Choice::label)
                         .findFirst());
-    }
-
-    private static List<String> paragraphs(String text) {
-        return text.lines().filter(line -> !line.isBlank()).toList();
-    }
-
-    private void time(String words) {
-        console.perform("\\time " + words, (text, isError) -> {});
     }
 }

@@ -6,7 +6,6 @@ import io.biplane.runner.LiveRun;
 import io.biplane.runner.api.Measure;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.lesson.Expected;
-import io.biplane.scenario.lesson.Lesson;
 import io.biplane.scenario.lesson.Value;
 
 import java.util.List;
@@ -18,30 +17,44 @@ import java.util.OptionalDouble;
  * @param number in the unit of its metric; empty for an answer, and for a metric without data
  */
 record Reading(String text, OptionalDouble number) {
-    /** @param runs of each step of the lesson */
-    static Reading of(Lesson.Reveal reveal, LiveRun run, List<StepRun> runs) {
-        Value value = reveal.value();
-        if (value instanceof Value.Outcome outcome) {
-            return words(
-                    switch (line(outcome.line(), runs).progress()) {
-                        case DONE -> Value.Outcome.SUCCEEDED;
-                        case FAILED -> Value.Outcome.FAILED;
-                        case WAITING, RUNNING, UNANSWERED -> Value.Outcome.NO_ANSWER;
-                    });
-        }
-        if (value instanceof Value.Result result) {
-            ActState line = line(result.line(), runs);
-            return words(line.progress() == Progress.WAITING ? "not run" : rows(line.output()));
-        }
-        if (value instanceof Value.Nodes nodes) {
-            List<String> names = run.resolve(nodes.targets());
-            return words(names.isEmpty() ? "none" : String.join(", ", names));
-        }
-        Metric metric = ((Value.OfMetric) value).metric();
-        OptionalDouble number = runs.get(reveal.step()).measure(metric);
-        return new Reading(
-                number.isPresent() ? Measure.text(metric.unit(), number.getAsDouble()) : "no data",
-                number);
+    /**
+     * @param window in which a metric is measured
+     * @param runs whose lines the value may name
+     */
+    static Reading of(Value value, LiveRun run, Measurement window, List<StepRun> runs) {
+        return switch (value) {
+            case Value.Outcome(String id) ->
+                words(
+                        switch (line(id, runs).progress()) {
+                            case DONE -> Value.Outcome.SUCCEEDED;
+                            case FAILED -> Value.Outcome.FAILED;
+                            case WAITING, RUNNING, UNANSWERED -> Value.Outcome.NO_ANSWER;
+                        });
+            case Value.Result(String id) -> {
+                ActState line = line(id, runs);
+                yield words(line.progress() == Progress.WAITING ? "not run" : rows(line.output()));
+            }
+            case Value.Nodes nodes -> {
+                List<String> names = run.resolve(nodes.targets());
+                yield words(names.isEmpty() ? "none" : String.join(", ", names));
+            }
+            case Value.State state ->
+                words(run.holds(state.condition()) ? Value.State.YES : Value.State.NO);
+            case Value.NodesDown _ -> {
+                long down = run.clusters().nodes().stream()
+                        .filter(node -> !node.isRunning())
+                        .count();
+                yield new Reading(String.valueOf(down), OptionalDouble.of(down));
+            }
+            case Value.OfMetric(Metric metric) -> {
+                OptionalDouble number = window.of(metric);
+                yield new Reading(
+                        number.isPresent()
+                                ? Measure.text(metric.unit(), number.getAsDouble())
+                                : "no data",
+                        number);
+            }
+        };
     }
 
     boolean fits(Expected expected) {

@@ -1,23 +1,18 @@
 package io.biplane.gateway.lesson;
 
-import io.biplane.gateway.console.Console;
 import io.biplane.gateway.lesson.LessonPage.ActState;
 import io.biplane.gateway.lesson.LessonPage.Progress;
 import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.sim.Simulation;
-import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.lesson.Act;
 import io.biplane.scenario.timeline.Amounts;
 import io.biplane.scenario.timeline.Condition;
-import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Carries out the acts of one step, one after another in virtual time. */
@@ -25,67 +20,40 @@ final class StepRun {
     private static final long POLL_NANOS = 50_000_000L;
 
     private final SessionWatch watch;
-    private final Console console;
+    private final LessonSession session;
     private final List<Act> acts;
     private final List<ActState> states = new ArrayList<>();
-    private final Runnable onProgress;
-
-    /** The state changes in the measurement, by kind. */
-    private final Map<String, Long> counts = new TreeMap<>();
-
-    private final Map<String, OptionalDouble> measured = new TreeMap<>();
+    private final Consumer<StepRun> onProgress;
 
     private long beganAtNanos = -1;
-    /** The start of the measurement. */
-    private long fromNanos = -1;
 
-    private long untilNanos = -1;
+    /** Replaced when the step begins, and by an act that starts measuring. */
+    private Measurement measurement;
+
     private Optional<String> stop = Optional.empty();
 
     /** @param onProgress called when an act begins or is answered, and when the step is over */
-    StepRun(SessionWatch watch, Console console, List<Act> acts, Runnable onProgress) {
-        this.watch = watch;
-        this.console = console;
+    StepRun(LessonSession session, List<Act> acts, Consumer<StepRun> onProgress) {
+        this.watch = session.watch();
+        this.session = session;
         this.acts = acts;
         this.onProgress = onProgress;
+        this.measurement = new Measurement(watch);
         acts.forEach(act -> states.add(new ActState(act.describe(), Progress.WAITING, "")));
     }
 
     void begin() {
         beganAtNanos = watch.nowNanos();
-        startMeasuring();
+        measurement = new Measurement(watch);
         perform(0);
     }
 
-    private void startMeasuring() {
-        fromNanos = watch.nowNanos();
-        counts.clear();
-    }
-
     boolean isOver() {
-        return untilNanos >= 0;
+        return measurement.isOver();
     }
 
-    /**
-     * A metric of a step that is over. A later step gets the same value, although operations that
-     * were still waiting have ended by then.
-     */
-    OptionalDouble measure(Metric metric) {
-        return measured.computeIfAbsent(metric.text(), any -> measureNow(metric));
-    }
-
-    private OptionalDouble measureNow(Metric metric) {
-        Samples.Window window = new Samples.Window(fromNanos, untilNanos);
-        if (metric instanceof Metric.OfLoad ofLoad) {
-            return watch.run().measure(ofLoad, window);
-        }
-        if (metric instanceof Metric.OfStream ofStream) {
-            return watch.run().measure(ofStream, window);
-        }
-        return OptionalDouble.of(
-                metric instanceof Metric.OfEvents events
-                        ? count(events.stateChange())
-                        : untilNanos - fromNanos);
+    Measurement measurement() {
+        return measurement;
     }
 
     /** Why it ended early. */
@@ -107,13 +75,7 @@ final class StepRun {
     }
 
     void onStateChange(String kind) {
-        if (fromNanos >= 0 && !isOver()) {
-            counts.merge(kind, 1L, Long::sum);
-        }
-    }
-
-    private long count(String kind) {
-        return counts.getOrDefault(kind, 0L);
+        measurement.onStateChange(kind);
     }
 
     private Simulation simulation() {
@@ -131,7 +93,7 @@ final class StepRun {
             type(index, type);
         } else if (act instanceof Act.Wait wait) {
             if (wait.startsMeasuring()) {
-                startMeasuring();
+                measurement = new Measurement(watch);
             }
             simulation().after(wait.nanos(), () -> complete(index, Progress.DONE, ""));
         } else if (act instanceof Act.Until until) {
@@ -146,10 +108,8 @@ final class StepRun {
                 .after(
                         type.withinNanos(),
                         () -> answered(index, type, Progress.UNANSWERED, silence));
-        console.perform(type.promptLine(), (text, isError) -> {
+        session.type(type, (output, isError) -> {
             limit.cancel();
-            // The answer of a fault is its id, which means nothing to a student.
-            String output = isError || !type.line().startsWith("\\fault") ? text : "";
             Progress progress = isError ? Progress.FAILED : Progress.DONE;
             if (states.get(index).progress() == Progress.RUNNING) {
                 answered(index, type, progress, output);
@@ -188,7 +148,7 @@ final class StepRun {
 
     private boolean holds(Condition condition) {
         return condition instanceof Condition.Event event
-                ? count(event.kind()) > 0
+                ? measurement.count(event.kind()) > 0
                 : watch.run().holds(condition);
     }
 
@@ -213,12 +173,12 @@ final class StepRun {
     }
 
     private void end() {
-        untilNanos = watch.nowNanos();
-        onProgress.run();
+        measurement.end();
+        onProgress.accept(this);
     }
 
     private void set(int index, Progress progress, String output) {
         states.set(index, new ActState(acts.get(index).describe(), progress, output));
-        onProgress.run();
+        onProgress.accept(this);
     }
 }

@@ -15,8 +15,17 @@ public sealed interface Act {
      *
      * @param virtualCluster where a statement runs; empty for a command
      * @param id names its answer for a {@link Value}; without one, the line must succeed
+     * @param fault the name of a {@code \fault} line among those of its lesson. The session gives
+     *     it another if the student has injected faults too.
+     * @param heals the {@code fault} of the earlier line that it heals
      */
-    record Type(String line, Optional<String> virtualCluster, Optional<String> id, long withinNanos)
+    record Type(
+            String line,
+            Optional<String> virtualCluster,
+            Optional<String> id,
+            long withinNanos,
+            Optional<String> fault,
+            Optional<String> heals)
             implements Act {
         @Override
         public String describe() {

@@ -16,8 +16,10 @@ import io.biplane.scenario.timeline.Target;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
 
 /** Checks the acts of a lesson against its scenario, in the order in which they happen. */
 final class ActBinder {
@@ -35,6 +37,10 @@ final class ActBinder {
     private final StepReader steps;
     private final List<String> statements = new ArrayList<>();
     private final List<String> ids = new ArrayList<>();
+
+    /** The name of each {@code \fault} line so far, by that name and by the line's id. */
+    private final Map<String, String> faults = new TreeMap<>();
+
     private long atNanos;
 
     /** @param expanded the text of the scenario, as {@code ScenarioFile.expanded} writes it */
@@ -76,9 +82,16 @@ final class ActBinder {
     private Act type(Fields act) {
         String line = act.value(LessonKeys.TYPE).strip();
         SourcePosition position = act.position(LessonKeys.TYPE);
+        Optional<String> fault = Optional.empty();
+        Optional<String> heals = Optional.empty();
         if (line.startsWith("\\")) {
             refuse(act, LessonKeys.IN, "a statement");
             checkCommand(line, position);
+            String[] words = line.split("\\s+", 2);
+            if (words[0].equals("\\fault") && words.length > 1) {
+                heals = StepReader.healedBy(words[1]).map(faults::get);
+                fault = readFault(heals.map("heal "::concat).orElse(words[1]), position);
+            }
         } else {
             checkVirtualCluster(act);
             statements.add(line);
@@ -91,11 +104,17 @@ final class ActBinder {
                     "rename one");
         }
         id.ifPresent(ids::add);
+        fault.ifPresent(name -> {
+            faults.put(name, name);
+            id.ifPresent(own -> faults.put(own, name));
+        });
         return new Act.Type(
                 line,
                 act.optional(LessonKeys.IN),
                 id,
-                act.optional(LessonKeys.WITHIN).orElse(ANSWER_NANOS));
+                act.optional(LessonKeys.WITHIN).orElse(ANSWER_NANOS),
+                fault,
+                heals);
     }
 
     private void checkCommand(String line, SourcePosition position) {
@@ -108,13 +127,17 @@ final class ActBinder {
                             + "; 'wait', 'until' and 'speed' control time");
         } else if (line.equals("\\fault")) {
             report(position, "\\fault needs a step", "write \\fault kill n2");
-        } else if (words[0].equals("\\fault")) {
-            try {
-                atNanos += APART_NANOS;
-                steps.read(atNanos, words[1]);
-            } catch (InvalidScenario invalid) {
-                reportAt(position, invalid);
-            }
+        }
+    }
+
+    /** Returns the step's name; empty after a problem. */
+    private Optional<String> readFault(String step, SourcePosition position) {
+        try {
+            atNanos += APART_NANOS;
+            return Optional.of(steps.read(atNanos, step).id());
+        } catch (InvalidScenario invalid) {
+            reportAt(position, invalid);
+            return Optional.empty();
         }
     }
 
@@ -150,7 +173,7 @@ final class ActBinder {
         return statements.stream().anyMatch(sql -> word.fits(sql, OptionalDouble.empty()));
     }
 
-    private Optional<Condition> condition(String state, SourcePosition position) {
+    Optional<Condition> condition(String state, SourcePosition position) {
         try {
             Condition condition = steps.condition(state);
             if (condition instanceof Condition.Staged || condition instanceof Condition.OfMetric) {

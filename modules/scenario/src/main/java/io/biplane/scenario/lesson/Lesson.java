@@ -7,8 +7,9 @@ import java.util.Optional;
  * What a student works through. In its texts, a line break starts a paragraph.
  *
  * @param title that of the scenario
+ * @param recap the closing text; may be empty
  */
-public record Lesson(String title, List<Step> steps, String exercise) {
+public record Lesson(String title, List<Step> steps, Exercise exercise, String recap) {
     public Lesson {
         steps = List.copyOf(steps);
     }
@@ -46,7 +47,42 @@ public record Lesson(String title, List<Step> steps, String exercise) {
     /**
      * A value that is shown after a step has acted.
      *
-     * @param step index of the step that it is measured in: its own, or an earlier one
+     * @param step index of the step that it is measured in: its own, or an earlier one. The check
+     *     of an exercise follows the last step. {@link #WHOLE_EXERCISE} is no index.
      */
-    public record Reveal(String label, Value value, int step, Optional<Expected> expected) {}
+    public record Reveal(String label, Value value, int step, Optional<Expected> expected) {
+        /** From the start of the exercise until now. */
+        public static final int WHOLE_EXERCISE = -1;
+    }
+
+    /**
+     * What a student does alone. Only the task is never empty.
+     *
+     * @param speed of virtual time during the check and the answer
+     * @param check the acts that precede each reading of the goals
+     * @param answer acts that reach the goals
+     * @param explanation of the answer
+     */
+    public record Exercise(
+            String task,
+            String hint,
+            int speed,
+            List<Act> check,
+            List<Goal> goals,
+            List<Act> answer,
+            String explanation) {
+        public Exercise {
+            check = List.copyOf(check);
+            goals = List.copyOf(goals);
+            answer = List.copyOf(answer);
+        }
+    }
+
+    /**
+     * A value that an exercise must bring about.
+     *
+     * @param reveal always has an expectation
+     * @param otherwise the correction for a student who has missed it; may be empty
+     */
+    public record Goal(Reveal reveal, String otherwise) {}
 }

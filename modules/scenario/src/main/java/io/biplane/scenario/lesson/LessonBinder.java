@@ -13,6 +13,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.StreamSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.Condition;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,10 +25,13 @@ import java.util.regex.Pattern;
 
 /** Makes a lesson of keys that were read without problems, and reports what they cannot mean. */
 final class LessonBinder {
-    private static final Pattern CALL = Pattern.compile("(outcome|result|node)\\((.*)\\)");
+    private static final Pattern CALL = Pattern.compile("(outcome|result|node|state)\\((.*)\\)");
 
     private static final List<String> OUTCOMES =
             List.of(Value.Outcome.SUCCEEDED, Value.Outcome.FAILED, Value.Outcome.NO_ANSWER);
+
+    /** For {@code of} in a goal, unless a step has this id. */
+    private static final String WHOLE_EXERCISE = "exercise";
 
     private final Scenario scenario;
     private final ReadContext context;
@@ -47,13 +51,46 @@ final class LessonBinder {
         return new Lesson(
                 scenario.heading().title(),
                 steps,
-                lesson.value(LessonKeys.EXERCISE).strip());
+                exercise(lesson.value(LessonKeys.EXERCISE)),
+                text(lesson, LessonKeys.RECAP));
+    }
+
+    private static String text(Fields fields, SchemaKey<String> key) {
+        return fields.optional(key).orElse("").strip();
+    }
+
+    private List<Act> acts(Fields fields, SchemaKey<List<Fields>> key) {
+        return fields.optional(key).orElse(List.of()).stream().map(acts::bind).toList();
+    }
+
+    private Lesson.Exercise exercise(Fields exercise) {
+        require("an exercise", exercise, LessonKeys.CHECK, LessonKeys.GOALS);
+        exercise.optional(LessonKeys.ANSWER).orElse(List.of()).stream()
+                .filter(act -> act.has(LessonKeys.ID))
+                .forEach(act -> report(
+                        act.position(LessonKeys.ID),
+                        "a line of the answer has no 'id', since a student may solve it otherwise",
+                        "move the line to 'check'"));
+        indexes.putIfAbsent(WHOLE_EXERCISE, Lesson.Reveal.WHOLE_EXERCISE);
+        // The check may name what the answer creates.
+        List<Act> answer = acts(exercise, LessonKeys.ANSWER);
+        return new Lesson.Exercise(
+                text(exercise, LessonKeys.TASK),
+                text(exercise, LessonKeys.HINT),
+                exercise.value(LessonKeys.SPEED),
+                acts(exercise, LessonKeys.CHECK),
+                exercise.optional(LessonKeys.GOALS).orElse(List.of()).stream()
+                        .map(goal ->
+                                new Lesson.Goal(reveal(goal), text(goal, LessonKeys.OTHERWISE)))
+                        .toList(),
+                answer,
+                text(exercise, LessonKeys.CONCLUDE));
     }
 
     private Lesson.Step step(Fields step) {
-        require(step, LessonKeys.PREDICT, LessonKeys.REVEAL);
+        require("a step", step, LessonKeys.PREDICT, LessonKeys.REVEAL);
         for (SchemaKey<?> key : List.of(LessonKeys.REVEAL, LessonKeys.CONCLUDE, LessonKeys.ID)) {
-            require(step, key, LessonKeys.ACTS);
+            require("a step", step, key, LessonKeys.ACTS);
         }
         step.optional(LessonKeys.ID)
                 .filter(id -> indexes.putIfAbsent(id, steps.size()) != null)
@@ -61,9 +98,7 @@ final class LessonBinder {
                         step.position(LessonKeys.ID),
                         "two steps have the id '" + id + "'",
                         "rename one"));
-        List<Act> bound = step.optional(LessonKeys.ACTS).orElse(List.of()).stream()
-                .map(acts::bind)
-                .toList();
+        List<Act> bound = acts(step, LessonKeys.ACTS);
         List<Lesson.Reveal> reveals = step.optional(LessonKeys.REVEAL).orElse(List.of()).stream()
                 .map(this::reveal)
                 .toList();
@@ -76,14 +111,14 @@ final class LessonBinder {
                 step.value(LessonKeys.SPEED),
                 bound,
                 reveals,
-                step.optional(LessonKeys.CONCLUDE).orElse("").strip());
+                text(step, LessonKeys.CONCLUDE));
     }
 
-    private void require(Fields step, SchemaKey<?> key, SchemaKey<?> needed) {
+    private void require(String what, Fields step, SchemaKey<?> key, SchemaKey<?> needed) {
         if (step.has(key) && !step.has(needed)) {
             report(
                     step.position(key),
-                    "a step with '" + key.name() + "' needs '" + needed.name() + "'",
+                    what + " with '" + key.name() + "' needs '" + needed.name() + "'",
                     "add '" + needed.name() + "', or leave '" + key.name() + "' out");
         }
     }
@@ -116,6 +151,9 @@ final class LessonBinder {
     }
 
     private Value value(String text, SourcePosition position) {
+        if (text.equals(Value.NodesDown.WORD)) {
+            return new Value.NodesDown();
+        }
         Matcher call = CALL.matcher(text);
         if (!call.matches()) {
             // After a problem, a value that any expectation fits.
@@ -128,10 +166,24 @@ final class LessonBinder {
         if (call.group(1).equals("node")) {
             return new Value.Nodes(acts.targets(argument, position));
         }
+        if (call.group(1).equals("state")) {
+            return state(argument, position);
+        }
         checkName("line", argument, acts.ids(), position);
         return call.group(1).equals("outcome")
                 ? new Value.Outcome(argument)
                 : new Value.Result(argument);
+    }
+
+    private Value state(String state, SourcePosition position) {
+        Optional<Condition> condition = acts.condition(state, position);
+        if (condition.orElse(null) instanceof Condition.Event event) {
+            report(
+                    position,
+                    "an event is no state",
+                    "count it with the metric count(" + event.kind() + ")");
+        }
+        return condition.<Value>map(Value.State::new).orElse(new Value.Result(state));
     }
 
     private Value metric(Metric metric, SourcePosition position) {
@@ -153,7 +205,15 @@ final class LessonBinder {
 
     private Expected expected(LessonKeys.Written written, Value value) {
         if (value instanceof Value.OfMetric measured) {
-            return new Expected.Within(bound(written, measured.metric()));
+            return new Expected.Within(
+                    bound(written, measured.metric().text(), measured.metric().unit()));
+        }
+        if (value instanceof Value.NodesDown) {
+            return new Expected.Within(bound(written, Value.NodesDown.WORD, Metric.Unit.COUNT));
+        }
+        if (value instanceof Value.State) {
+            List<String> words = List.of(Value.State.YES, Value.State.NO);
+            checkName("value of a state", written.text(), words, written.position());
         }
         if (value instanceof Value.Outcome) {
             checkName("outcome", written.text(), OUTCOMES, written.position());
@@ -161,11 +221,11 @@ final class LessonBinder {
         return new Expected.Words(written.text());
     }
 
-    private BoundText bound(LessonKeys.Written written, Metric metric) {
+    private BoundText bound(LessonKeys.Written written, String metric, Metric.Unit unit) {
         Optional<BoundText> bound = Measures.BOUND.read(
                 new Tree.Scalar(written.text(), true, written.position()), context);
-        if (bound.filter(one -> !one.unit().equals(Optional.of(metric.unit()))).isPresent()) {
-            String example = switch (metric.unit()) {
+        if (bound.filter(one -> !one.unit().equals(Optional.of(unit))).isPresent()) {
+            String example = switch (unit) {
                 case DURATION -> "< 400ms";
                 case COUNT -> "at least 1";
                 case RATE -> "at least 90/s";
@@ -173,7 +233,7 @@ final class LessonBinder {
             };
             report(
                     written.position(),
-                    "'" + written.text() + "' is no bound for " + metric.text(),
+                    "'" + written.text() + "' is no bound for " + metric,
                     "write it like " + example);
         }
         return bound.orElseGet(Measures.BOUND::sample);

@@ -80,9 +80,33 @@ final class LessonKeys {
 
     static final SchemaKey<List<Fields>> STEPS =
             required("steps", ListShape.of(STEP, 1), "The pages.");
-    static final SchemaKey<String> EXERCISE = required("exercise", Names.TEXT, "The last page.");
 
-    static final SectionShape LESSON = SectionShape.of("lesson", "A lesson.", STEPS, EXERCISE);
+    private static final SchemaKey<Written> TARGET =
+            required(EXPECT.name(), CONDITION, "When the goal is reached.");
+    static final SchemaKey<String> OTHERWISE =
+            optional("otherwise", Names.TEXT, "Shown if it is not.");
+
+    static final SchemaKey<String> TASK = required("task", Names.TEXT, "What the student does.");
+    static final SchemaKey<String> HINT = optional("hint", Names.TEXT, "Shown on request.");
+    static final SchemaKey<List<Fields>> CHECK =
+            optional("check", ListShape.of(ACT, 1), "Done before the goals are read.");
+    static final SchemaKey<List<Fields>> GOALS = optional(
+            "goals",
+            ListShape.of(
+                    SectionShape.of("goal", "A value.", LABEL, VALUE, OF, TARGET, OTHERWISE), 1),
+            "What must be true.");
+    static final SchemaKey<List<Fields>> ANSWER =
+            optional("answer", ListShape.of(ACT, 1), "Acts that reach the goals.");
+
+    static final SchemaKey<Fields> EXERCISE = required(
+            "exercise",
+            SectionShape.withShorthand(
+                    "exercise", "A task.", TASK, HINT, SPEED, CHECK, GOALS, ANSWER, CONCLUDE),
+            "The page after the steps.");
+    static final SchemaKey<String> RECAP = optional("recap", Names.TEXT, "For the last page.");
+
+    static final SectionShape LESSON =
+            SectionShape.of("lesson", "A lesson.", STEPS, EXERCISE, RECAP);
 
     private LessonKeys() {}
 }

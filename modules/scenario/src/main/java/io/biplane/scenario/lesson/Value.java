@@ -1,6 +1,7 @@
 package io.biplane.scenario.lesson;
 
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.Target;
 
 import java.util.List;
@@ -12,6 +13,17 @@ public sealed interface Value {
 
     /** The nodes that have a role when the step ends, such as {@code leaseholder(main.kv)}. */
     record Nodes(List<Target> targets) implements Value {}
+
+    /** Whether a state holds when the step ends. */
+    record State(Condition condition) implements Value {
+        public static final String YES = "yes";
+        public static final String NO = "no";
+    }
+
+    /** The number of nodes, in all clusters, whose process is not running. */
+    record NodesDown() implements Value {
+        static final String WORD = "nodes_down";
+    }
 
     /** Whether the line with that id succeeded. */
     record Outcome(String line) implements Value {

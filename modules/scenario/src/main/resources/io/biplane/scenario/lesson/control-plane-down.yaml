@@ -52,7 +52,7 @@ lesson:
           About two thirds: < 95%
           All of them: at least 95%
       act:
-        - '\fault kill system_quorum'
+        - { type: '\fault kill system_quorum', id: outage }
         - wait: 1s
         - measure: 7s
       reveal:
@@ -101,7 +101,7 @@ lesson:
           "No": blog
       speed: 3
       act:
-        - '\fault heal fault-1'
+        - '\fault heal outage'
         - wait: 20s
         - { in: system, type: "SELECT name FROM [SHOW VIRTUAL CLUSTERS]", id: list }
       reveal:
@@ -113,10 +113,29 @@ lesson:
 
         No answer does not mean "no". After a timeout, look at what happened before you try again.
 
-  exercise: >
-    Find the limits of the shop's independence. Predict each result first.
+  exercise:
+    task: >
+      Three dead nodes stopped the control plane. Was it their number? Kill three nodes again, but so that both planes keep working.
 
-    Type `\fault kill system_quorum` again. Now crash n3 and let it come back, with `\fault kill: n3, for: 2s`. Does it serve the shop again?
-    What would it have to look up first?
+      Click a node to kill or restart it, or type `\fault kill n1`. The Ranges link shows where the replicas are.
+    hint: >
+      `system.tables` has five replicas, and can lose two. Each range of the shop has three, and can lose one.
+    speed: 5
+    check:
+      - wait: 12s
+      - measure: 2s
+      - { in: system, type: "ALTER VIRTUAL CLUSTER shop SET CLUSTER SETTING sql.defaults.distsql = 'auto'", id: change, within: 5s }
+    goals:
+      - { label: Dead nodes, value: nodes_down, expect: at least 3, otherwise: Kill three nodes and leave them dead. }
+      - { label: A change in the control plane, value: outcome(change), expect: succeeded, otherwise: "Three replicas of `system.tables` are down. Restart one of them, and kill another node." }
+      - { label: Shop operations, value: app.throughput, expect: at least 15/s, otherwise: "A range of the shop has lost two of its three replicas. Restart one of them, and kill another node." }
+    answer:
+      - '\fault kill [n2, n4, n7]'
+    conclude: >
+      The control plane keeps three of its five replicas, and the shop two of three. What counts is not how many nodes die, but whether each range keeps a
+      majority.
 
-    Then restart only one of the three dead nodes, by clicking it. Is that enough for the control plane?
+  recap: >
+    The control plane is ordinary replicated data, and stops when it loses its quorum. Applications go on, because their queries do not need it.
+
+    A statement without an answer has not failed. It may still succeed later.

@@ -113,9 +113,31 @@ lesson:
 
         What is down is decided for each piece of data, by where its replicas are.
 
-  exercise: >
-    The shop is still down. Bring it back by restarting as few nodes as you can, with `\fault restart n1` or by clicking a node.
+  exercise:
+    task: >
+      The shop is still down. Turn the tables: have exactly two dead nodes, so that the shop works and the blog does not.
 
-    Then restart the rest. `\demo ranges` shows where all replicas are. Which two nodes would you kill to take down the blog and spare the shop?
+      Click a node to restart or kill it, or type `\fault restart n1`. The Ranges link shows where the replicas are.
+    hint: >
+      The shop's table is on n1, n2 and n3, and the blog's on n3, n4 and n5. Restart before you kill, or the control plane loses its quorum too.
+    speed: 5
+    check:
+      - wait: 15s
+      - measure: 3s
+    goals:
+      - { label: Dead nodes, value: nodes_down, expect: 2, otherwise: Exactly two of the five nodes must be down. }
+      - { label: Shop operations that succeed, value: stock.availability, expect: 100%, otherwise: "The shop needs two of n1, n2 and n3." }
+      - { label: Blog operations that succeed, value: posts.availability, expect: 0%, otherwise: "The blog still has two of n3, n4 and n5." }
+    answer:
+      - '\fault restart [n1, n2]'
+      - wait: 15s
+      - '\fault kill [n4, n5]'
+    conclude: >
+      The blog is left with one replica of three. The shop has all of its own, and the control plane three of five.
 
-    Is there a pair that takes down both? Is there one that takes down the control plane? Predict, then try.
+      Is there a pair of nodes that takes down both applications? Is there one that takes down the control plane?
+
+  recap: >
+    A data plane can lose a SQL server, its service or the quorum of its data. None of these stops its neighbour or the control plane.
+
+    SQL servers store nothing and are cheap to lose. For data, the blast radius is decided by where its replicas are.

@@ -17,7 +17,7 @@ load:
   virtual: { cluster: virtual, virtual_cluster: shop, workload: kv, clients: 12, rate: 120/s, read_percent: 65, span_percent: 25, keys: 200, statements: 300 }
   plain: { cluster: plain, virtual_cluster: shop, workload: kv, clients: 12, rate: 120/s, read_percent: 65, span_percent: 25, keys: 200, statements: 300 }
 
-horizon: 15m
+horizon: 30m
 
 lesson:
   steps:
@@ -103,11 +103,30 @@ lesson:
 
         The wall between the planes keeps failures apart, and it keeps news apart too. From release 24.3, a server marks its row as soon as it drains.
 
-  exercise: >
-    How much did the drain save? Type `\fault restart plain.n3` and give it 15 seconds. Predict the latency chart, then type `\fault kill plain.n2`.
+  exercise:
+    task: >
+      Next, `virtual.n2` is due for maintenance. Put `virtual.n3` back into service first. Then change one setting so that the shop's SQL server can
+      delete its row without delay, and drain `virtual.n2`.
 
-    Now test the explanation on a copy of this lesson: `biplane lesson drain --source > mine.yaml`. Change 24.1 to 24.3, and run
-    `biplane lesson mine.yaml --headless`. Which values change?
+      Click a node to restart or drain it. The list in front of the prompt picks the virtual cluster. Compare the latency chart with the last drain.
+    hint: >
+      The row stays while the server saves its statistics. `sql.stats.flush.enabled` turns the saving off. Each virtual cluster has its own settings.
+    check:
+      - { in: virtual.shop, type: SHOW CLUSTER SETTING sql.stats.flush.enabled, id: flush }
+    goals:
+      - { label: n3 is in service, value: state(live(virtual.n3)), expect: "yes", otherwise: A drained node serves again only after a restart. }
+      - { label: The shop saves statistics, value: result(flush), expect: "false", otherwise: "The shop's SQL servers follow the settings of `virtual.shop`, not those of `system`." }
+      - { label: n2 is drained, value: state(drained(virtual.n2)), expect: "yes", otherwise: "Drain it, and wait until the drain is over. A killed node is not drained." }
+    answer:
+      - '\fault restart virtual.n3'
+      - { in: virtual.shop, type: SET CLUSTER SETTING sql.stats.flush.enabled = false }
+      - wait: 8s
+      - '\fault drain virtual.n2'
+      - until: drained(virtual.n2)
+    conclude: >
+      With nothing to save, the server deletes its row sooner, so fewer flows are sent to it and refused. The price is the lost statistics.
 
-    Go back to 24.1. If saving the statistics is what keeps the row alive, what will happen when the shop has
-    `settings: { sql.stats.flush.enabled: false }`? Try it.
+  recap: >
+    A drain fails no operation, because a node hands over its clients and its leases before it stops.
+
+    On release 24.1, the SQL servers of a virtual cluster learn of a drain late. Until then they send flows that are refused, and scans are slower.

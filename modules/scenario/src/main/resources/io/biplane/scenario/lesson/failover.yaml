@@ -104,9 +104,36 @@ lesson:
         time, RTO). The lag that you measured on a quiet day warns you of the first. The loss is smaller if west
         can still finish with changes that have already arrived.
 
-  exercise: >
-    Power returns. Type `\fault restart east.all_nodes`, wait until the nodes are up, and run `SELECT * FROM orders` in `east.shop`. Where is the coffee?
+  exercise:
+    task: >
+      Power returns. Bring the shop home to east, and do not lose the order for coffee.
 
-    Now insert an order with id 2 in `west.shop`. What would it take to merge the two shops?
+      `\fault restart east.all_nodes` starts the nodes. The Fail back button moves the shop, which takes about a minute. Look at `orders` on both sides first.
+    hint: >
+      East still has the coffee. But a failback takes east back to the time of the failover, and then copies what west has written since.
+    speed: 3
+    check:
+      - wait: 1s
+      - measure: 2s
+      - { in: east.shop, type: SELECT item FROM orders WHERE id = 2, id: home, within: 3s }
+    goals:
+      - { label: Failbacks, value: count(replication.failback_started), of: exercise, expect: at least 1, otherwise: "The clients are still at west. Restart east, and fail back." }
+      - { label: Order 2 in east, value: result(home), expect: coffee, otherwise: "East's shop opens when the failback is complete. If the order is gone then, the failback has discarded it, and you must enter it again." }
+      - { label: Shop operations, value: app.throughput, expect: at least 5/s, otherwise: Wait until the failback is over. }
+    answer:
+      - '\fault restart east.all_nodes'
+      - wait: 15s
+      - { in: east.shop, type: SELECT * FROM orders }
+      - { in: west.shop, type: "INSERT INTO orders VALUES (2, 'coffee')" }
+      - '\fault failback standby'
+      - until: over
+        within: 5m
+    conclude: >
+      The two shops had different histories, and the database does not merge them. A failback keeps west's. What the failover lost must be copied by hand,
+      before the failback discards it.
 
-    `\fault failback standby` brings the shop home to east. Predict which order 2 survives, then check.
+  recap: >
+    A standby lags by seconds, so a failover loses the writes that were confirmed in that time (the RPO). A person decides on it, which adds to the time
+    without service (the RTO).
+
+    A planned failover, such as the end of a failback, first holds the clients and loses nothing.

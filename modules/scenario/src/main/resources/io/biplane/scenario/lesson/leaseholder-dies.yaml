@@ -111,13 +111,32 @@ lesson:
 
         A crash costs you seconds, but no confirmed data.
 
-  exercise: >
-    Restart the dead node with `\fault restart n5`, and give it 15 seconds.
+  exercise:
+    task: >
+      Bring n5 back, and make it the leaseholder of `shop.stock` again. Do it without another crash, and watch the chart for a gap.
 
-    A leaseholder that is alive can hand its lease over. Predict the gap in the chart, then try `\fault transfer_lease { range: shop.stock, to: n5 }`.
-    Why does nobody have to wait?
+      `\fault restart n5` starts a node. `\fault transfer_lease { range: shop.stock, to: n1 }` asks the leaseholder to hand its lease to n1.
+    hint: >
+      A restart does not bring the lease back. And only a replica that is up and has caught up can take it, so give n5 15 seconds first.
+    speed: 3
+    check:
+      - wait: 1s
+      - measure: 2s
+    goals:
+      - { label: Dead nodes, value: nodes_down, expect: 0, otherwise: Restart every node that is down. }
+      - { label: Node with the lease, value: node(leaseholder(shop.stock)), expect: n5, otherwise: "The lease stays where it is until it is transferred. Do that once n5 is up." }
+      - { label: Shop operations, value: stock.throughput, expect: at least 15/s, otherwise: The range is not serving yet. Wait a few seconds. }
+    answer:
+      - '\fault restart n5'
+      - wait: 15s
+      - '\fault transfer_lease { range: shop.stock, to: n5 }'
+    conclude: >
+      Nobody had to wait. A leaseholder that is alive stops serving before it hands the lease over, so the lease need not expire.
 
-    Now freeze the leaseholder with `\fault pause: leaseholder(shop.stock), for: 10s`. It wakes up believing that it is still in charge. What keeps it
-    from answering with old data?
+      Now freeze it with `\fault pause: leaseholder(shop.stock), for: 10s`. It wakes up believing that it is still in charge. What keeps it from answering
+      with old data?
 
-    Shorter leases would shorten the outage. What would they cost?
+  recap: >
+    A write is confirmed when a majority of replicas has it, so one crash loses no confirmed write.
+
+    A dead follower costs nothing. A dead leaseholder costs seconds, because its lease must expire. A planned transfer avoids that wait.

@@ -21,7 +21,7 @@ timeline:
   - { at: 2s, id: small-machines, slow_cpu: { node: all_nodes, factor: 40 } }
   - { at: 2s, id: batch-waits, pause_clients: batch }
 
-horizon: 15m
+horizon: 30m
 
 lesson:
   steps:
@@ -118,10 +118,27 @@ lesson:
 
         Admission control shares what there is. A rate limit enforces what was agreed, such as what a customer pays for.
 
-  exercise: >
-    The limit applies to the shop as well. In `system`, lower it with `SET CLUSTER SETTING kv.tenant_rate_limiter.rate_limit = 20`, and then further.
-    At which value does the shop begin to suffer?
+  exercise:
+    task: >
+      The batch team complains that its job crawls while processors stand idle. Give it its speed back, and keep the shop fast.
 
-    Turn admission control off again. Can you find a limit that protects the shop and gives the batch job as much as admission control did?
+      You have the two settings of this lesson, both in `system`: `kv.tenant_rate_limiter.rate_limit` and `admission.kv.enabled`.
+    hint: >
+      One of the two holds the batch job back even when the nodes have room. The other only changes the order of the queue.
+    speed: 2
+    check:
+      - wait: 3s
+      - measure: 3s
+    goals:
+      - { label: Batch operations, value: batch.throughput, expect: at least 200/s, otherwise: The rate limit still holds the batch job back. }
+      - { label: Shop median, value: shop.p50, expect: < 60ms, otherwise: "The shop waits in a queue. It needs admission control, and a rate limit above its own traffic." }
+    answer:
+      - { in: system, type: SET CLUSTER SETTING kv.tenant_rate_limiter.rate_limit = 100000 }
+      - { in: system, type: SET CLUSTER SETTING admission.kv.enabled = true }
+    conclude: >
+      Admission control protects the shop and hands the rest to the batch job. A fixed limit could do that for only one level of traffic.
 
-    Would your limit still be right if the shop's traffic doubled?
+  recap: >
+    Virtual clusters share processors, so a busy one can slow a quiet one without breaking any rule.
+
+    Admission control lets the quiet one go first, and wastes nothing. A rate limit enforces an agreement, and leaves capacity unused.

@@ -146,12 +146,31 @@ lesson:
 
         The next two lessons ask what happens to one plane when the other fails.
 
-  exercise: >
-    A third team wants a wiki. Time is running again, and the prompt at the bottom is yours. The list in front of it picks the virtual cluster.
+  exercise:
+    task: >
+      A third team wants a wiki. Give it a virtual cluster `wiki` that takes clients, and create a table `pages` there.
 
-    In `system`, run `CREATE VIRTUAL CLUSTER wiki` and `ALTER VIRTUAL CLUSTER wiki START SERVICE SHARED`. Watch it appear.
+      Time is running again, and the prompt at the bottom is yours. The list in front of it picks the virtual cluster.
+    hint: >
+      Only `system` can run `CREATE VIRTUAL CLUSTER`. A new virtual cluster has no SQL servers until `ALTER VIRTUAL CLUSTER … START SERVICE SHARED`.
+    speed: 3
+    check:
+      - wait: 2s
+      - { in: system, type: "SELECT service_mode FROM [SHOW VIRTUAL CLUSTERS] WHERE name = 'wiki'", id: service }
+      - { in: wiki, type: SELECT count(*) FROM pages, id: pages }
+    goals:
+      - { label: Service mode of wiki, value: result(service), expect: shared, otherwise: "Create `wiki` from `system`, and then start its service." }
+      - { label: Reading pages in wiki, value: outcome(pages), expect: succeeded, otherwise: "A table belongs to the virtual cluster in which it was created. Pick `wiki` in front of the prompt." }
+    answer:
+      - { in: system, type: CREATE VIRTUAL CLUSTER wiki }
+      - { in: system, type: ALTER VIRTUAL CLUSTER wiki START SERVICE SHARED }
+      - wait: 3s
+      - { in: wiki, type: "CREATE TABLE pages (title TEXT PRIMARY KEY)" }
+    conclude: >
+      The control plane made the virtual cluster and started its SQL servers. The table is the wiki's own affair.
 
-    Predict which users it has, then check with `SHOW USERS` in `wiki`.
+      Now stop the service and start it again. Is the table still there? What does that say about where a data plane keeps its data?
 
-    Create a table there. Stop the service with `ALTER VIRTUAL CLUSTER wiki STOP SERVICE`, and start it again. Is the table still there? What does
-    that say about where a data plane keeps its data?
+  recap: >
+    Virtual clusters share nodes and a port, but each has its own tables, users and settings. The control plane creates, configures and stops the data
+    planes, and they have no say over it.

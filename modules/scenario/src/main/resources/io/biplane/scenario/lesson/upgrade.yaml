@@ -133,9 +133,35 @@ lesson:
 
         Finalizing is the point of no return. Careful operators run new binaries for some days before they take that step.
 
-  exercise: >
-    n1 is still down. Repair it with `\fault restart { node: n1, version: "25.2" }`.
+  exercise:
+    task: >
+      n1 is still down. Repair it, and then take the binaries, the control plane and the shop to release 25.3.
 
-    Then take the cluster to 25.3 yourself, with `\fault upgrade_binary { node: n1, version: "25.3" }` and so on.
+      `\fault restart { node: n1, version: "25.2" }` starts a node with a binary. `\fault upgrade_binary { node: n1, version: "25.3" }` upgrades one, or
+      `all_nodes` in turn. `SET CLUSTER SETTING version = '25.3'` finalizes.
+    hint: >
+      Keep the order: all binaries, then `system`, then `shop`. A majority of new binaries is not enough. Wait for each upgrade to be over.
+    check:
+      - { in: system, type: SHOW CLUSTER SETTING version, id: of-system }
+      - { in: shop, type: SHOW CLUSTER SETTING version, id: of-shop }
+    goals:
+      - { label: Dead nodes, value: nodes_down, expect: 0, otherwise: A node starts only with a binary that is at least as new as the control plane. }
+      - { label: All binaries are 25.3, value: state(all_binaries(25.3)), expect: "yes", otherwise: Upgrade every node. Nothing can be finalized before that. }
+      - { label: Version of system, value: result(of-system), expect: "25.3", otherwise: "Finalize in `system` once all binaries are new." }
+      - { label: Version of shop, value: result(of-shop), expect: "25.3", otherwise: "The shop does not follow by itself. Finalize in `shop`, after the control plane." }
+    answer:
+      - '\fault restart { node: n1, version: "25.2" }'
+      - wait: 15s
+      - '\fault upgrade_binary { node: all_nodes, version: "25.3" }'
+      - until: all_binaries(25.3)
+      - wait: 5s
+      - { in: system, type: "SET CLUSTER SETTING version = '25.3'", within: 1m }
+      - wait: 2s
+      - { in: shop, type: "SET CLUSTER SETTING version = '25.3'", within: 1m }
+    conclude: >
+      A majority is enough for a write, but not for finalizing. A single node with the old binary could not read the new formats.
 
-    After two of the three nodes, try `SET CLUSTER SETTING version = '25.3'` in `system`. A majority is enough for a write. Is it enough for this? Why?
+  recap: >
+    An upgrade has an order: the binaries, the control plane, and then each data plane. The application stays open throughout.
+
+    A rollback swaps the binary and keeps the data. It works until the control plane is finalized.

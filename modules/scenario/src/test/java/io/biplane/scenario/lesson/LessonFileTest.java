@@ -34,7 +34,10 @@ class LessonFileTest {
                     - { label: A, value: app.p99, of: first, expect: < 2s }
                     - { label: B, value: outcome(one), expect: succeeded }
                     - { label: C, value: node(leaseholder(main.app)) }
-              exercise: Try it
+              exercise:
+                task: Try it
+                goals: [{ label: D, value: state(live(n2)), expect: "yes" }]
+                answer: ['\\vc ls']
             """;
 
     private static List<Problem> problems(String text) {
@@ -63,6 +66,9 @@ class LessonFileTest {
             outcome(one)     | outcome(two)        | 17:30 | unknown line 'two'
             expect: succeeded | expect: ok         | 17:52 | unknown outcome 'ok'
             main.app         | main.kv             | 18:30 | kv
+            live(n2)         | event(node.booted)  | 21:32 | an event is no state
+            state(live(n2))  | nodes_down          | 21:52 | yes
+            "['\\vc ls']" | "[{ type: '\\vc ls', id: x }]" | 22:36 | has no 'id'
             nodes: 3         | nodes: many         | 2:28  | many
             """)
     void a_mistake_is_reported_at_its_place(String from, String to, String place, String message) {
@@ -102,7 +108,16 @@ class LessonFileTest {
                     LessonFile.parse(name, file.expanded(), Overrides.NONE).orElseThrow();
 
             assertThat(copy.expanded()).isEqualTo(file.expanded());
-            assertThat(copy.lesson().exercise()).isEqualTo(file.lesson().exercise());
+            Lesson.Exercise exercise = copy.lesson().exercise();
+            assertThat(exercise.task()).isEqualTo(file.lesson().exercise().task());
+            assertThat(exercise.goals())
+                    .isNotEmpty()
+                    .noneMatch(goal -> goal.otherwise().isEmpty());
+            assertThat(List.of(
+                            exercise.hint(),
+                            exercise.explanation(),
+                            copy.lesson().recap()))
+                    .noneMatch(String::isEmpty);
             assertThat(file.lesson().steps())
                     .filteredOn(step -> step.question().isPresent())
                     .hasSizeGreaterThan(2)
