@@ -85,6 +85,11 @@ public final class LiveRun implements AutoCloseable {
         return world.loads();
     }
 
+    /** The replication streams, to which a session may add its own. */
+    public Rehearsal streams() {
+        return world.streams();
+    }
+
     /** Adds a listener to the operations of all loads. */
     public void onOperation(OperationListener listener) {
         operations = operations.andThen(listener);

@@ -46,6 +46,7 @@ public final class Console {
         add(new FaultCommand(run, steps));
         add(new VirtualClusterCommand(statement));
         add(new LoadCommand(watch, statement, new RunningLoads(watch, this::news)));
+        add(new StreamCommand(watch));
         add(new DemoCommands(run, steps, statement, new NodeOperations(simulation, this::news)));
         simulation.inbox().onInput(CHANNEL, line -> perform((String) line));
     }
@@ -82,7 +83,8 @@ public final class Console {
                 FaultCommand.HELP,
                 DemoCommands.HELP,
                 VirtualClusterCommand.HELP,
-                LoadCommand.HELP);
+                LoadCommand.HELP,
+                StreamCommand.HELP);
     }
 
     private void perform(String line) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class TimeCommand implements ConsoleCommand {
     static final String HELP =
             "\\time [pause | resume | step [N] | x10 | max | run 60s]    how fast virtual time goes\n"
-                    + "\\time rewind 30s | rewind to 1m30s    go back, and close all client connections";
+                    + "\\time rewind 30s | rewind to 1m30s | rewind cancel    go back, and close all client connections";
 
     private static final Pattern SPEED = Pattern.compile("[x×]?(\\d+(?:\\.\\d+)?)[x×]?");
     private static final Pattern STEP = Pattern.compile("step(?: (\\d{1,6}))?");

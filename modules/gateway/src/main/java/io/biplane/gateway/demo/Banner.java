@@ -51,8 +51,8 @@ final class Banner {
                         + "\n# Open the console in a browser. Virtual time is paused between the steps.\n");
         addAddresses(text);
         return text.append(
-                        "#\n# Without a browser, \\lesson shows the page, and \\lesson next [GUESS] goes on."
-                                + " \\q quits.\n#\n")
+                        "#\n# Without a browser, \\lesson shows the page, \\lesson next [GUESS] goes on,"
+                                + " and \\lesson back goes back. \\q quits.\n#\n")
                 .toString();
     }
 
@@ -135,10 +135,12 @@ final class Banner {
 
     private void addStream(StringBuilder text) {
         String source = scenario.home();
-        text.append("#\n# To start a stream, run this in both system virtual clusters:\n"
-                + "#   SET CLUSTER SETTING kv.rangefeed.enabled = true;\n"
-                + "# and then this in the standby's:\n#   CREATE VIRTUAL CLUSTER "
-                + (source.equals("system") ? "main" : source) + " FROM REPLICATION OF " + source
-                + " ON '" + urls.source(endpoints.get(0).ports()) + "';\n");
+        text.append(
+                "#\n# \\stream start replicates to the standby. To do that in SQL, run this in both system virtual clusters:\n"
+                        + "#   SET CLUSTER SETTING kv.rangefeed.enabled = true;\n"
+                        + "# and then this in the standby's:\n#   CREATE VIRTUAL CLUSTER "
+                        + (source.equals("system") ? "main" : source) + " FROM REPLICATION OF "
+                        + source
+                        + " ON '" + urls.source(endpoints.get(0).ports()) + "';\n");
     }
 }

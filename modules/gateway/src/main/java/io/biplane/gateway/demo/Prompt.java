@@ -37,6 +37,9 @@ final class Prompt implements LiveSession.Listener {
     /** Who types gets the prompt back by then, to heal what keeps the answer away. */
     private static final long TYPED_MILLIS = 10_000;
 
+    /** The same during a rewind, to cancel it. */
+    private static final long REWIND_MILLIS = 2_000;
+
     private final Terminal terminal;
     private final State state = new State();
     /** What has stopped the simulation. */
@@ -133,13 +136,18 @@ final class Prompt implements LiveSession.Listener {
         synchronized (state) {
             type(session, line);
             boolean isAnswered = await(PAUSED_MILLIS);
+            boolean isRewind = RewindLine.parse(state.line, line).isPresent();
             // What controls time needs none of it: its answer is only late.
             if (!isAnswered && (!session.isPaused() || needsNoTime(line))) {
-                // A rewind prints its progress, and no later line is read before it ends.
-                boolean isRewind = RewindLine.parse(state.line, line).isPresent();
-                isAnswered = await(isRewind ? Long.MAX_VALUE : patienceMillis);
+                isAnswered = await(
+                        isRewind && patienceMillis == TYPED_MILLIS
+                                ? REWIND_MILLIS
+                                : patienceMillis);
             }
-            if (!isAnswered && !isOver()) {
+            if (!isAnswered && !isOver() && isRewind) {
+                terminal.out()
+                        .print("\\time rewind cancel stops it; other lines wait for its end\n");
+            } else if (!isAnswered && !isOver()) {
                 terminal.out()
                         .print(
                                 session.isPaused()

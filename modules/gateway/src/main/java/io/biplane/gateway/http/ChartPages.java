@@ -3,6 +3,7 @@ package io.biplane.gateway.http;
 import io.biplane.base.id.TenantId;
 import io.biplane.gateway.http.ClusterStatus.VirtualCluster;
 import io.biplane.gateway.watch.Ability;
+import io.biplane.gateway.watch.Failovers;
 import io.biplane.gateway.watch.FaultLog;
 import io.biplane.gateway.watch.Probes;
 import io.biplane.gateway.watch.Traffic;
@@ -10,6 +11,7 @@ import io.biplane.testbed.result.FaultWindow;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +21,11 @@ import java.util.stream.Stream;
 final class ChartPages {
     private ChartPages() {}
 
-    record Overview(List<Cluster> clusters, Charts charts, List<SystemPages.Stream> streams) {}
+    record Overview(
+            List<Cluster> clusters,
+            Charts charts,
+            List<SystemPages.Stream> streams,
+            List<StreamPages.Pair> pairs) {}
 
     record Metrics(Plane plane, Charts charts) {}
 
@@ -49,8 +55,17 @@ final class ChartPages {
     record Series(
             String name, List<Integer> ok, List<Integer> errors, List<Optional<Double>> p99) {}
 
-    /** @param until empty while it lasts */
-    record Fault(String step, String label, double from, Optional<Double> until, boolean heals) {}
+    /**
+     * @param until empty while it lasts
+     * @param failover whether it is a failover or a failback
+     */
+    record Fault(
+            String step,
+            String label,
+            double from,
+            Optional<Double> until,
+            boolean heals,
+            boolean failover) {}
 
     static Overview overview(PageQuery query) {
         return new Overview(
@@ -58,7 +73,8 @@ final class ChartPages {
                 charts(query, query.statuses().stream().flatMap(ChartPages::fullNames)),
                 query.statuses().stream()
                         .flatMap(status -> SystemPages.streams(query, status).stream())
-                        .toList());
+                        .toList(),
+                StreamPages.pairs(query));
     }
 
     /** The system's page has the charts of all virtual clusters of its cluster. */
@@ -145,15 +161,29 @@ final class ChartPages {
 
     /** Faults name nodes and statements, so only operators see them. */
     static List<Fault> faults(PageQuery query) {
-        return query.watch().faults().windows().stream()
-                .filter(window -> query.view().visitor().isOperator())
+        List<Fault> steps = query.watch().faults().windows().stream()
                 .filter(window -> !window.action().verb().equals("heal"))
                 .map(ChartPages::fault)
+                .toList();
+        return Stream.concat(steps.stream(), typedFailovers(query, steps))
+                .filter(_ -> query.view().visitor().isOperator())
+                .sorted(Comparator.comparingDouble(Fault::from))
                 .filter(fault -> fault.until().orElse(Double.MAX_VALUE) >= query.fromSecond())
                 .toList();
     }
 
-    private static Fault fault(FaultWindow window) {
+    /** The failovers that were requested in SQL, and so lie in no step. */
+    private static Stream<Fault> typedFailovers(PageQuery query, List<Fault> steps) {
+        return query.watch().streams().failoversAtNanos().stream()
+                .map(Json::seconds)
+                .filter(at -> steps.stream()
+                        .noneMatch(step -> step.failover()
+                                && step.from() <= at
+                                && at <= step.until().orElse(at)))
+                .map(at -> new Fault("failover", "failover", at, Optional.of(at), false, true));
+    }
+
+    static Fault fault(FaultWindow window) {
         return new Fault(
                 window.group(),
                 window.label(),
@@ -161,6 +191,7 @@ final class ChartPages {
                 FaultLog.isActive(window)
                         ? Optional.empty()
                         : Optional.of(Json.seconds(window.endNanos(Long.MAX_VALUE))),
-                window.action().heals());
+                window.action().heals(),
+                Failovers.isSwitch(window));
     }
 }

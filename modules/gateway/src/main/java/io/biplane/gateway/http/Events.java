@@ -92,7 +92,8 @@ final class Events {
             }
             List<TraceEvent> due = starts.due(event);
             if (watch.run().hasStarted()) {
-                due.forEach(one -> add(one, watch.nowNanos()));
+                due.forEach(
+                        one -> add(one, TenantNames.of(one, watch.clusters()), watch.nowNanos()));
             }
         });
         watch.faults().onChange(window -> add(window, watch.nowNanos()));
@@ -115,8 +116,8 @@ final class Events {
         return owner.id() == view.virtualCluster().orElseThrow().id() ? owner.after() : lastNumber;
     }
 
-    private synchronized void add(TraceEvent event, long atNanos) {
-        String sentence = Sentences.notable(event).orElse("");
+    private synchronized void add(TraceEvent event, Map<String, String> tenants, long atNanos) {
+        String sentence = Sentences.notable(event, tenants).orElse("");
         boolean isRepeated = sentence.equals(lastSentence) && atNanos - lastAtNanos < REPEAT_NANOS;
         Predicate<View> audience = view -> view.shows(event);
         if (sentence.isEmpty() || isRepeated) {
@@ -127,7 +128,7 @@ final class Events {
                             atNanos,
                             "routine",
                             audience,
-                            () -> Sentences.any(event)));
+                            () -> Sentences.any(event, tenants)));
         } else {
             lastSentence = sentence;
             lastAtNanos = atNanos;

@@ -7,7 +7,9 @@ import io.biplane.testbed.cluster.SimClusters;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,19 +20,26 @@ final class Sentences {
     /** Fields whose values get the name of their cluster, where there are two. */
     private static final Pattern LOCAL_NAME = Pattern.compile("[nr]\\d+");
 
+    /** A member of the field {@code replicas}, with the mark of its type. */
+    private static final Pattern REPLICA = Pattern.compile("(n\\d+)(.*)");
+
     private Sentences() {}
 
-    /** Empty for a routine event. */
-    static Optional<String> notable(TraceEvent event) {
+    /**
+     * Empty for a routine event.
+     *
+     * @param tenants see {@link TenantNames}
+     */
+    static Optional<String> notable(TraceEvent event, Map<String, String> tenants) {
         return EventSentence.of(kind(event))
                 .filter(EventSentence::isNotable)
-                .map(sentence -> fill(sentence, event));
+                .map(sentence -> fill(sentence, event, tenants));
     }
 
     /** An event without a template is described by its kind and fields. */
-    static String any(TraceEvent event) {
+    static String any(TraceEvent event, Map<String, String> tenants) {
         return EventSentence.of(kind(event))
-                .map(sentence -> fill(sentence, event))
+                .map(sentence -> fill(sentence, event, tenants))
                 .orElseGet(() -> (event.host().isEmpty() ? "The network" : event.host())
                         + " reported " + kind(event)
                         + fields(event).stream()
@@ -52,8 +61,31 @@ final class Sentences {
                 : List.of();
     }
 
-    private static String fill(EventSentence sentence, TraceEvent event) {
-        return sentence.brief(name -> value(name, event));
+    private static String fill(
+            EventSentence sentence, TraceEvent event, Map<String, String> tenants) {
+        return sentence.brief(name -> {
+            String value = value(name, event);
+            return switch (name) {
+                case "tenant_id", "standby_id" -> tenants.getOrDefault(value, value);
+                case "replicas" -> replicas(value, event.host());
+                default -> value;
+            };
+        });
+    }
+
+    /** {@code n1,n4L} becomes {@code on n1 and n4 (catching up)}. */
+    static String replicas(String field, String host) {
+        String list = Arrays.stream(field.split(","))
+                .map(replica -> REPLICA.matcher(replica)
+                        .replaceFirst(found -> SimClusters.beside(host, found.group(1))
+                                + switch (found.group(2)) {
+                                    case "L" -> " (catching up)";
+                                    case "+" -> " (joining)";
+                                    case "-" -> " (leaving)";
+                                    default -> found.group(2);
+                                }))
+                .collect(Collectors.joining(", "));
+        return "on " + list.replaceFirst(", ([^,]*)$", " and $1");
     }
 
     private static String value(String name, TraceEvent event) {

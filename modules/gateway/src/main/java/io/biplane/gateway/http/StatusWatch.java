@@ -80,6 +80,7 @@ final class StatusWatch {
     private void onEvent(TraceEvent event) {
         if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
             sessions.values().forEach(byHost -> byHost.remove(fault.host()));
+            readTenants();
         } else if (event instanceof TraceEvent.StateChanged changed
                 && changed.change() instanceof SqlServerChange change) {
             onChange(changed.host(), change);
@@ -108,6 +109,7 @@ final class StatusWatch {
     private void onChange(String host, SqlServerChange change) {
         if (change instanceof SqlServerChange.TenantStarted started) {
             of(started.name()).put(host, 0);
+            readTenants();
         } else if (change instanceof SqlServerChange.TenantStopped stopped) {
             of(stopped.name()).remove(host);
         } else if (change instanceof SqlServerChange.TenantCrashed crashed) {
@@ -126,10 +128,18 @@ final class StatusWatch {
         return sessions.computeIfAbsent(virtualCluster, name -> new TreeMap<>());
     }
 
-    /** How it is now. */
-    ClusterStatus status() {
+    /**
+     * Also called at events, because no page looks during a rewind. If that ends with the cluster
+     * down, logins still need the list.
+     */
+    private void readTenants() {
         List<TenantRecord> stored = cluster.storedTables().tenants().toList();
         tenants = stored.isEmpty() ? tenants : stored;
+    }
+
+    /** How it is now. */
+    ClusterStatus status() {
+        readTenants();
         return new ClusterStatus(
                 cluster.name(),
                 cluster.config().virtualized(),

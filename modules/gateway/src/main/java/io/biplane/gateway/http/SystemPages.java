@@ -3,7 +3,6 @@ package io.biplane.gateway.http;
 import io.biplane.base.id.TenantId;
 import io.biplane.gateway.http.ClusterStatus.VirtualCluster;
 import io.biplane.gateway.watch.FaultLog;
-import io.biplane.gateway.watch.Streams;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
@@ -52,15 +51,19 @@ final class SystemPages {
 
     record Ranges(List<Node> nodes, List<Range> ranges) {}
 
-    /** @param links by sender, then by receiver */
-    record Network(List<Node> nodes, List<List<Link>> links) {}
+    /**
+     * @param links by sender, then by receiver
+     * @param faults those of this cluster's links that last; only for operators
+     */
+    record Network(List<Node> nodes, List<List<Link>> links, List<ChartPages.Fault> faults) {}
 
     /**
      * @param roundTrip the link's mean in milliseconds, without faults
      * @param loss share of the packets that are lost now
      * @param slowed whether a fault delays packets
+     * @param faults the steps among {@link Network#faults} that act between its two nodes
      */
-    record Link(double roundTrip, double loss, boolean slowed) {}
+    record Link(double roundTrip, double loss, boolean slowed, List<String> faults) {}
 
     /** @param letThrough KV requests that passed tenant authorization */
     record VirtualClusterRow(
@@ -76,8 +79,16 @@ final class SystemPages {
             long letThrough,
             long turnedAway) {}
 
-    /** @param lags in seconds, one a second as in {@link ChartPages.Charts} */
-    record Stream(String name, String status, Optional<Double> lag, List<Optional<Double>> lags) {}
+    /**
+     * @param obstacle why it cannot advance, whatever its status says
+     * @param lags in seconds, one a second as in {@link ChartPages.Charts}
+     */
+    record Stream(
+            String name,
+            String status,
+            Optional<String> obstacle,
+            Optional<Double> lag,
+            List<Optional<Double>> lags) {}
 
     record Replication(List<Stream> streams, List<String> rangeStates, ChartPages.Charts charts) {}
 
@@ -152,29 +163,46 @@ final class SystemPages {
 
     static Network network(PageQuery query, ClusterStatus status) {
         List<Node> nodes = nodes(query, status);
-        List<FaultWindow> delays = query.watch().faults().windows().stream()
+        List<FaultWindow> faults = query.watch().faults().windows().stream()
                 .filter(window -> FaultLog.isActive(window)
-                        && window.action().subject() == FaultWindow.Subject.LATENCY)
+                        && (isDelay(window)
+                                || window.action().subject() == FaultWindow.Subject.LINK)
+                        && window.machines().stream().anyMatch(query.cluster(status)::has))
                 .toList();
         return new Network(
                 nodes,
                 nodes.stream()
                         .map(from -> nodes.stream()
-                                .map(to -> link(query, from.name(), to.name(), delays))
+                                .map(to -> link(query, from.name(), to.name(), faults))
                                 .toList())
-                        .toList());
+                        .toList(),
+                healable(query, faults).stream().map(ChartPages::fault).toList());
     }
 
-    private static Link link(PageQuery query, String from, String to, List<FaultWindow> delays) {
+    private static boolean isDelay(FaultWindow window) {
+        return window.action().subject() == FaultWindow.Subject.LATENCY;
+    }
+
+    private static List<FaultWindow> healable(PageQuery query, List<FaultWindow> faults) {
+        return faults.stream()
+                .filter(window ->
+                        query.view().visitor().isOperator() && window.action().heals())
+                .toList();
+    }
+
+    private static Link link(PageQuery query, String from, String to, List<FaultWindow> faults) {
         if (from.equals(to)) {
-            return new Link(0, 0, false);
+            return new Link(0, 0, false, List.of());
         }
+        List<FaultWindow> own =
+                faults.stream().filter(window -> window.isBetween(from, to)).toList();
         var network = query.watch().run().simulation().network();
         return new Link(
                 Json.millis(network.link(from, to).latency().meanNanos()
                         + network.link(to, from).latency().meanNanos()),
                 network.loss(network.endpoint(from), network.endpoint(to)),
-                delays.stream().anyMatch(window -> window.isBetween(from, to)));
+                own.stream().anyMatch(SystemPages::isDelay),
+                healable(query, own).stream().map(FaultWindow::group).toList());
     }
 
     static List<VirtualClusterRow> virtualClusters(PageQuery query) {
@@ -194,7 +222,12 @@ final class SystemPages {
                         .streams()
                         .into(cluster, own.row().id())
                         .filter(any -> own.row().replication().hasIngestionJob())
-                        .map(Streams.Stream::status)
+                        .map(stream -> stream.status()
+                                + query.watch()
+                                        .failovers()
+                                        .obstacle(status.fullName(own.name()))
+                                        .map(_ -> ", stalled")
+                                        .orElse(""))
                         .orElse(own.row().dataState().word()),
                 own.row().serviceMode().toString(),
                 cluster.versionOrder().active(own.name()).map(Object::toString).orElse(""),
@@ -228,6 +261,7 @@ final class SystemPages {
                                 cluster.row().replication().hasIngestionJob()
                                         ? stream.status()
                                         : "ended",
+                                query.watch().failovers().obstacle(status.fullName(cluster.name())),
                                 seconds(stream.lagNanos(query.watch().nowNanos())),
                                 LongStream.range(query.fromSecond(), query.toSecond())
                                         .mapToObj(second -> seconds(

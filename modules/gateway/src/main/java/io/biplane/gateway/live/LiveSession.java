@@ -277,6 +277,7 @@ public final class LiveSession implements AutoCloseable {
             next = boot();
             RecordedSession history = rewind.apply(
                     next, old.console().paceLines(), percent -> onProgress(line, percent));
+            onProgress(line, 100);
             recorder.replace(history);
             return Optional.of(new Rewound(next, rewind.fileReplies()));
         } catch (RuntimeException | OutOfMemoryError failure) {
@@ -294,6 +295,9 @@ public final class LiveSession implements AutoCloseable {
     private void onProgress(RewindLine line, int percent) {
         if (isClosed) {
             throw new CancellationException("the session has ended");
+        }
+        if (lines.isRewindCancelled()) {
+            throw new CancellationException("cancelled");
         }
         rewindPercent = OptionalInt.of(percent);
         lookIfDue();
@@ -332,6 +336,12 @@ public final class LiveSession implements AutoCloseable {
      * @return the line's number: from 1, in the order they are typed, whoever types
      */
     public long type(String line) {
+        if (RewindLine.parse(0, line).filter(RewindLine::cancels).isPresent()) {
+            ConsoleOutput answer = lines.cancelRewind();
+            // The caller learns the line's number before its answer.
+            Thread.startVirtualThread(() -> print(answer));
+            return answer.line();
+        }
         return lines.type(Passwords.replaceInLine(line, standIns));
     }
 

@@ -24,6 +24,11 @@ public record RewindLine(long number, String target) {
 
     private static final Pattern ABSOLUTE = Pattern.compile("to\\s+(.*)");
 
+    /** Whether it is {@code \time rewind cancel}, which stops the running rewind. */
+    public boolean cancels() {
+        return target.equals("cancel");
+    }
+
     /** Empty if the line is another command. */
     public static Optional<RewindLine> parse(long number, String line) {
         Matcher matcher = LINE.matcher(line);

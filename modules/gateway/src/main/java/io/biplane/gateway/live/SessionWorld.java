@@ -86,6 +86,7 @@ final class SessionWorld implements AutoCloseable {
             new Statements(clusters.of(statement.virtualCluster()))
                     .must(clusters.within(statement.virtualCluster()), statement.sql());
         }
+        watch.failovers().propose(plan.home());
         news.taker = console::news;
         news.steps = watch.faults()::add;
         run.start();

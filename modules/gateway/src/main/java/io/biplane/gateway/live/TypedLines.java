@@ -30,6 +30,7 @@ final class TypedLines {
     private long typedCount;
     private long consoleCount;
     private @Nullable RewindLine rewind;
+    private boolean isCancelled;
 
     private record Line(long number, String text) {}
 
@@ -47,6 +48,21 @@ final class TypedLines {
         waiting.add(new Line(++typedCount, text));
         passOn();
         return typedCount;
+    }
+
+    /**
+     * Counts a line that cancels the rewind. It does not wait behind other lines.
+     *
+     * @return its answer
+     */
+    synchronized ConsoleOutput cancelRewind() {
+        isCancelled = rewind != null;
+        return new ConsoleOutput(
+                ++typedCount, isCancelled ? "" : "no rewind is running", true, !isCancelled);
+    }
+
+    synchronized boolean isRewindCancelled() {
+        return isCancelled;
     }
 
     private void passOn() {
@@ -83,6 +99,7 @@ final class TypedLines {
     /** Passes on the lines that have waited for the rewind. */
     synchronized void endRewind() {
         rewind = null;
+        isCancelled = false;
         passOn();
     }
 

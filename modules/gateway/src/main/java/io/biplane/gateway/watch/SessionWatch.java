@@ -12,6 +12,7 @@ public final class SessionWatch {
     private final FaultLog faults;
     private final SqlActivity activity;
     private final Streams streams;
+    private final Failovers failovers;
 
     public SessionWatch(LiveRun run) {
         this.run = run;
@@ -21,6 +22,7 @@ public final class SessionWatch {
         this.faults = new FaultLog(run);
         this.activity = new SqlActivity(run);
         this.streams = new Streams(run);
+        this.failovers = new Failovers(run, ranges, faults);
     }
 
     public LiveRun run() {
@@ -58,5 +60,9 @@ public final class SessionWatch {
 
     public Streams streams() {
         return streams;
+    }
+
+    public Failovers failovers() {
+        return failovers;
     }
 }

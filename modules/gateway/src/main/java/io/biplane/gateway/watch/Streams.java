@@ -20,6 +20,7 @@ public final class Streams {
 
     private final LiveRun run;
     private final List<Stream> streams = new ArrayList<>();
+    private final List<Long> failoversAtNanos = new ArrayList<>();
 
     /** The stream into one virtual cluster. */
     public static final class Stream {
@@ -54,6 +55,11 @@ public final class Streams {
         run.simulation().trace().onStateChange(this::onEvent);
     }
 
+    /** When each failover began, since the session's zero. */
+    public List<Long> failoversAtNanos() {
+        return List.copyOf(failoversAtNanos);
+    }
+
     /** Empty if nothing was ever replicated into that virtual cluster. */
     public Optional<Stream> into(SimCluster cluster, TenantId tenant) {
         return streams.stream()
@@ -86,6 +92,7 @@ public final class Streams {
             }
         } else if (changed.change() instanceof ReplicationChange.FailoverStarted change) {
             of(host, change.tenant()).lags.put(run.sinceZeroNanos(), -1L);
+            failoversAtNanos.add(run.sinceZeroNanos());
         }
     }
 }

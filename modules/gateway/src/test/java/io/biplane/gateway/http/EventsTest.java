@@ -52,6 +52,13 @@ class EventsTest {
         }
     }
 
+    @Test
+    void replicas_are_named_in_words() {
+        assertThat(Sentences.replicas("n1,n2-,n3+,n4L", "n1"))
+                .isEqualTo("on n1, n2 (leaving), n3 (joining) and n4 (catching up)");
+        assertThat(Sentences.replicas("n2", "east.n1")).isEqualTo("on east.n2");
+    }
+
     private List<String> shown(ClusterStatus status) {
         View view = new View(
                 status, status.virtualCluster("demoapp"), Visitor.operator("root", status));

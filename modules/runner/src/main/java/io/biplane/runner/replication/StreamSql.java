@@ -21,6 +21,7 @@ public final class StreamSql {
     private static final String PASSWORD = "rehearsal";
 
     private final SimClusters clusters;
+    private String user = USER;
 
     StreamSql(SimClusters clusters) {
         this.clusters = clusters;
@@ -28,9 +29,25 @@ public final class StreamSql {
 
     /** For both clusters, because a failback makes the standby a source. */
     static List<String> userSetUp(ClusterVersion release) {
+        return userSetUp(USER, PASSWORD, release);
+    }
+
+    /** Creates a user that a standby may log in as. */
+    public static List<String> userSetUp(String name, String password, ClusterVersion release) {
         return List.of(
-                "CREATE USER IF NOT EXISTS " + USER + " WITH PASSWORD '" + PASSWORD + "'",
-                "GRANT SYSTEM " + SystemPrivilege.REPLICATIONSOURCE.in(release) + " TO " + USER);
+                "CREATE USER IF NOT EXISTS " + name + " WITH PASSWORD '" + password + "'",
+                "GRANT SYSTEM " + SystemPrivilege.REPLICATIONSOURCE.in(release) + " TO " + name);
+    }
+
+    /** Names another user in the URIs of later statements. */
+    public void logInAs(String name) {
+        user = name;
+    }
+
+    /** A stream without options. */
+    public String create(String standby, String source) {
+        return "CREATE VIRTUAL CLUSTER IF NOT EXISTS " + name(standby) + " FROM "
+                + replicationOf(source);
     }
 
     String create(StreamSpec stream) {
@@ -41,8 +58,7 @@ public final class StreamSql {
         if (stream.hasReader()) {
             options.add("READ VIRTUAL CLUSTER");
         }
-        return "CREATE VIRTUAL CLUSTER IF NOT EXISTS " + name(stream.to()) + " FROM "
-                + replicationOf(stream.from())
+        return create(stream.to(), stream.from())
                 + (options.isEmpty() ? "" : " WITH " + String.join(", ", options));
     }
 
@@ -75,7 +91,7 @@ public final class StreamSql {
     }
 
     private String replicationOf(String source) {
-        return "REPLICATION OF " + name(source) + " ON 'postgresql://" + USER + ":" + PASSWORD + "@"
+        return "REPLICATION OF " + name(source) + " ON 'postgresql://" + user + ":" + PASSWORD + "@"
                 + clusters.of(source).name() + ":26257?options=-ccluster%3Dsystem'";
     }
 

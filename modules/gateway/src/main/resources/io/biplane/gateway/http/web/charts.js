@@ -3,7 +3,7 @@ import uPlot from './vendor/uplot.js';
 import { html, useLayoutEffect, useRef, useState } from './lib.js';
 import { refetch, send, store } from './store.js';
 import { Card } from './parts.js';
-import { millis, number, short } from './format.js';
+import { millis, number, short, stepLabel } from './format.js';
 
 /** Also in console.css, for the fault lanes. */
 const AXIS_WIDTH = 56;
@@ -23,10 +23,10 @@ function drawFaults(plot, faults) {
   const { ctx, bbox } = plot;
   const x = time => Math.max(bbox.left, plot.valToPos(time, 'x', true));
   ctx.save();
-  for (const { from, until } of faults) {
-    ctx.fillStyle = css('--fault-band');
+  for (const { from, until, failover } of faults) {
+    ctx.fillStyle = css(failover ? '--failover-band' : '--fault-band');
     ctx.fillRect(x(from), bbox.top, x(Math.min(until ?? Infinity, plot.scales.x.max)) - x(from), bbox.height);
-    ctx.fillStyle = css('--bad');
+    ctx.fillStyle = css(failover ? '--control' : '--bad');
     if (from >= plot.scales.x.min) ctx.fillRect(x(from), bbox.top, uPlot.pxRatio, bbox.height);
   }
   ctx.restore();
@@ -118,9 +118,9 @@ export function FaultLanes({ charts }) {
   return charts.faults.length > 0 && html`<ul id="lanes" class="lanes" aria-label="Faults">${charts.faults.slice(-LANES).map(fault => {
     const left = percent(fault.from);
     const label = left > 50 ? { right: `${100 - left}%`, maxWidth: `${left}%` } : { left: `${left}%`, maxWidth: `${100 - left}%` };
-    return html`<li key=${fault.step + fault.from}>
+    return html`<li key=${fault.step + fault.from} class=${fault.failover ? 'failover' : null}>
       <i style=${{ left: `${left}%`, right: `${100 - percent(fault.until ?? to)}%` }}></i>
-      <span style=${label} title=${fault.label}>${fault.label}</span></li>`;
+      <span style=${label} title=${fault.label}>${stepLabel(fault.label)}</span></li>`;
   })}</ul>`;
 }
 
@@ -149,8 +149,8 @@ export function Traffic({ charts, loadIn, streams = [] }) {
       <${Chart} id="throughput" title="Throughput" unit="operations/s" charts=${charts} lines=${lines('ok')} format=${number} />
       <${Chart} id="latency" title="p99 latency" unit="log scale" charts=${charts} lines=${lines('p99')} format=${millis} log />
       <${Chart} id="errors" title="Errors" unit="per second" charts=${charts} lines=${lines('errors')} format=${number} last=${streams.length === 0} />
+      ${streams.length > 0 && html`<${LagChart} charts=${charts} streams=${streams} />`}
       ${busy.length === 0 && html`<div class="no-traffic"><p>No client has sent anything in this time.</p>${start}</div>`}
     </div>
-    ${streams.length > 0 && html`<${LagChart} charts=${charts} streams=${streams} />`}
   <//>`;
 }

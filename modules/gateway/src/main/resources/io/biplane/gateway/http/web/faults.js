@@ -1,11 +1,12 @@
 // The faults that a node, a link or a virtual cluster offers. Each is a line for the prompt.
 import { html, useLayoutEffect, useRef } from './lib.js';
 import { send, store, update } from './store.js';
-import { prefix } from './format.js';
+import { prefix, stepLabel } from './format.js';
 
 const fault = (label, step) => ({ label, line: `\\fault ${step}` });
 
-const offer = (title, note, actions) => update({ menu: { title, note, actions: actions.filter(Boolean) } });
+/** Opens the menu. An action is { label, line }, and may have the `sql` that its line runs. */
+export const offer = (title, note, actions) => update({ menu: { title, note, actions: actions.filter(Boolean) } });
 
 export function offerNode({ name, state, place }) {
   offer(`Node ${name}`, `${state}, in ${place}`, state === 'down' ? [fault('Restart', `restart ${name}`)] : [
@@ -20,8 +21,9 @@ export function offerNode({ name, state, place }) {
   ]);
 }
 
-export function offerLink(from, to) {
+export function offerLink(from, to, active) {
   offer(`Link from ${from} to ${to}`, 'A fault lasts until you heal it.', [
+    ...active.map(({ label, step }) => fault(`Heal ${label}`, `heal ${step}`)),
     fault('Cut both ways', `partition: { between: [[${from}], [${to}]] }`),
     fault('Cut this way', `one_way: { from: ${from}, to: ${to} }`),
     fault('Delay by 100 ms', `slow_network: { from: ${from}, to: ${to}, extra: 100ms }`),
@@ -61,8 +63,8 @@ export function FaultMenu() {
       onClick=${event => event.target === dialog.current && dialog.current.close()}>
     ${menu && html`<div>
       <h2 id="menu-title">${menu.title} <small>${menu.note}</small></h2>
-      <ul>${menu.actions.map(({ label, line }) => html`
-        <li><button onClick=${run(line)}><b>${label}</b><code>${line}</code></button></li>`)}</ul>
+      <ul>${menu.actions.map(({ label, line, sql }) => html`
+        <li>${sql && html`<pre>${sql.map(statement => html`<span>${statement};</span>`)}</pre>`}<button onClick=${run(line)}><b>${label}</b><code>${line}</code></button></li>`)}</ul>
       <button onClick=${() => dialog.current.close()}>Cancel</button>
     </div>`}
   </dialog>`;
@@ -72,6 +74,6 @@ export function FaultMenu() {
 export function ActiveFaults({ faults }) {
   const active = faults.filter(one => one.until === null && one.heals);
   return active.length > 0 && html`<ul id="active-faults" class="active-faults" aria-label="Active faults">${active.map(one => html`
-    <li key=${one.step + one.from}><span><b>${one.label}</b> since ${one.from.toFixed(0)} s</span>
+    <li key=${one.step + one.from}><span><b>${stepLabel(one.label)}</b> since ${one.from.toFixed(0)} s</span>
       <button aria-label=${`Heal ${one.label}`} onClick=${() => send(`\\fault heal ${one.step}`)}>Heal</button></li>`)}</ul>`;
 }

@@ -9,3 +9,6 @@ export const short = name => name.slice(name.indexOf('.') + 1);
 
 /** The cluster in a name, with its dot; empty if there is only one cluster. */
 export const prefix = name => name.slice(0, name.indexOf('.') + 1);
+
+/** A step's label that names a cluster once: kill east.n1, n2 for kill east.n1,east.n2. */
+export const stepLabel = label => label.replace(/([\w-]+\.)n\d+(,\1n\d+)+/g, (nodes, cluster) => nodes.replaceAll(`,${cluster}`, ', '));

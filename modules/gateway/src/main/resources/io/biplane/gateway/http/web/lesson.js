@@ -1,4 +1,4 @@
-// The panel of a lesson. The session holds its position; this only shows it and sends \lesson next.
+// The panel of a lesson. The session holds its position; this only shows it and sends \lesson lines.
 import { html, useEffect, useRef, useState } from './lib.js';
 import { addPanel } from './slots.js';
 import { poll, post, send } from './store.js';
@@ -54,20 +54,68 @@ const Result = ({ page }) => html`
   <${Paragraphs} of=${page.conclusion} />
   <details><summary>What this step did</summary><${Paragraphs} of=${page.explanation} /><${Acts} acts=${page.acts} /></details>`;
 
-const BODIES = { READING: Reading, RUNNING: Running, RESULT: Result, EXERCISE: Reading };
+const VERDICTS = { UNCHECKED: 'The exercise has not been checked.', NOT_YET: '✕ Not solved yet.', SOLVED: '✓ Solved.' };
 
-function Controls({ page, paused }) {
-  if (page.phase === 'EXERCISE') {
-    return html`<button type="button" class="primary" onClick=${() => document.getElementById('line').focus()}>Go to the prompt</button>`;
-  }
-  if (page.phase === 'RUNNING') {
+const Verdict = ({ exercise }) => html`<p id="lesson-verdict" class=${exercise.verdict.toLowerCase()} data-checks=${exercise.checks}>${VERDICTS[exercise.verdict]}</p>`;
+
+function Goal({ goal: { label, expected, value, reached, correction } }) {
+  const [sign, words, tone] = reached === null ? ['·', 'not checked', 'waiting'] : reached ? ['✓', 'reached', 'done'] : ['✕', 'missed', 'failed'];
+  return html`<li class=${tone}><i role="img" aria-label=${words}>${sign}</i><div>
+    ${label}: <b>${value ?? expected}</b>${reached === false && html` <span class="muted">(goal: ${expected})</span>`}
+    ${correction && html`<p class="error"><${Text} of=${correction} /></p>`}</div></li>`;
+}
+
+function Exercise({ page: { explanation, exercise } }) {
+  const { goals, running, stop, hint, answer, checks } = exercise;
+  const result = useRef();
+  useEffect(() => { if (checks > 0) result.current.scrollIntoView({ block: 'nearest' }); }, [checks]);
+  return html`
+    <${Paragraphs} of=${explanation} />
+    <div ref=${result} role="status">
+      ${running ? html`<${Acts} acts=${running} />` : goals.length > 0 && html`
+        ${checks > 0 ? html`<${Verdict} exercise=${exercise} />` : html`<h3>Goal</h3>`}
+        <ul id="lesson-goals">${goals.map(goal => html`<${Goal} goal=${goal} />`)}</ul>`}
+      ${stop !== null && html`<p id="lesson-problem"><${Text} of=${stop} /></p>`}
+    </div>
+    ${hint.length > 0 && html`<details id="lesson-hint"><summary>Hint</summary><${Paragraphs} of=${hint} /></details>`}
+    ${answer.length + exercise.explanation.length > 0 && html`<details id="lesson-answer"><summary>Worked answer</summary>
+      <ol>${answer.map(act => html`<li><code>${act}</code></li>`)}</ol><${Paragraphs} of=${exercise.explanation} /></details>`}`;
+}
+
+const Recap = ({ page: { explanation, predictions, exercise } }) => html`
+  <${Paragraphs} of=${explanation} />
+  ${exercise.goals.length > 0 && html`<h3>Your exercise</h3><${Verdict} exercise=${exercise} />`}
+  ${predictions.length > 0 && html`<h3>Your predictions</h3>`}
+  <ul id="lesson-recap">${predictions.map(({ question, guess, measured }) => {
+    const right = guess !== null && guess === measured;
+    return html`<li class=${right ? 'done' : 'failed'}><i role="img" aria-label=${right ? 'right' : 'wrong'}>${right ? '✓' : '✕'}</i><div>
+      <${Text} of=${question} /> <b><${Text} of=${measured ?? 'None of the choices'} /></b>
+      ${!right && guess !== null && html`<p class="muted">You guessed: <${Text} of=${guess} /></p>`}</div></li>`;
+  })}</ul>`;
+
+const BODIES = { READING: Reading, RUNNING: Running, RESULT: Result, EXERCISE: Exercise, RECAP: Recap };
+
+/** The second click of a double click would land on the next page's button. */
+const ignoreRepeat = event => {
+  if (event.detail < 2) return;
+  event.preventDefault();
+  event.stopPropagation();
+};
+
+function Controls({ page, paused, turn, check }) {
+  if (page.phase === 'RUNNING' || page.exercise?.running) {
     return paused
-      ? html`<button type="button" class="primary" onClick=${() => send('\\time resume')}>Resume</button>`
+      ? html`<button key="resume" type="button" class="primary" onClick=${() => send('\\time resume')}>Resume</button>`
       : html`<span class="muted">Running. Watch the charts.</span>`;
   }
   const runs = page.phase === 'READING' && page.acts.length > 0;
-  return html`<button id="lesson-next" class="primary">${runs ? 'Run this step' : 'Next'}</button>
-    ${paused && html`<small>Time is paused while you read.</small>`}`;
+  const checks = page.phase === 'EXERCISE' && page.exercise.goals.length > 0;
+  const isOpen = checks && page.exercise.verdict !== 'SOLVED';
+  return html`
+    ${page.number > 1 && html`<button id="lesson-back" type="button" onClick=${() => turn('back')}>Back</button>`}
+    ${checks && html`<button id="lesson-check" type="button" class=${isOpen ? 'primary' : null} onClick=${check}>Check</button>`}
+    ${page.phase !== 'RECAP' && html`<button id="lesson-next" class=${isOpen ? null : 'primary'}>${runs ? 'Run this step' : 'Next'}</button>`}
+    ${paused && !page.exercise && html`<small>Time is paused.</small>`}`;
 }
 
 /** One phase of one step. It is made afresh for the next, which drops the guess and the scroll position. */
@@ -76,17 +124,30 @@ function Page({ page, paused, takesFocus }) {
   const isSent = useRef(false);
   const [failure, fail] = useState(null);
   useEffect(() => { if (takesFocus) heading.current.focus(); }, []);
-  const next = async event => {
-    event.preventDefault();
-    if (isSent.current) return;
-    isSent.current = true;
+  const ask = async words => {
     try {
-      await post('console', `\\lesson next ${new FormData(event.target).get('guess') ?? ''}`);
+      await post('console', `\\lesson ${words}`);
       poll();
     } catch (refusal) {
       isSent.current = false;
       fail(refusal.message);
     }
+  };
+  const turn = words => {
+    if (isSent.current) return;
+    isSent.current = true;
+    ask(words);
+  };
+  // Another tab, or a check, may have made the session refuse the line.
+  useEffect(() => { isSent.current = false; }, [page.exercise?.checks, !page.exercise?.running]);
+  const next = event => {
+    event.preventDefault();
+    turn(`next ${new FormData(event.target).get('guess') ?? ''}`);
+  };
+  const check = () => {
+    // The button is gone while the check runs.
+    heading.current.focus({ preventScroll: true });
+    ask('check');
   };
   const Body = BODIES[page.phase];
   return html`<form onSubmit=${next} data-step=${page.number} data-phase=${page.phase}>
@@ -95,7 +156,7 @@ function Page({ page, paused, takesFocus }) {
       <${Body} page=${page} />
       ${failure && html`<p class="error" role="alert">${failure}</p>`}
     </div>
-    <div class="lesson-controls"><${Controls} page=${page} paused=${paused} /></div>
+    <div class="lesson-controls" onClickCapture=${ignoreRepeat}><${Controls} page=${page} paused=${paused} turn=${turn} check=${check} /></div>
   </form>`;
 }
 

@@ -1,6 +1,6 @@
 // Small components that several pages share. A state always has a word or a sign beside its colour.
 import { html } from './lib.js';
-import { refetch, store } from './store.js';
+import { navigate, refetch, store } from './store.js';
 import { offerLink, offerNode } from './faults.js';
 import { count, millis, number, short } from './format.js';
 
@@ -13,6 +13,18 @@ const TONES = {
 };
 
 const toneOf = state => Object.keys(TONES).find(tone => TONES[tone].includes(state)) ?? 'warn';
+
+export const address = (cluster, page) =>
+  cluster ? `/?${new URLSearchParams({ cluster, ...(page && { page }) })}` : '/?view=overview';
+
+export function Link({ href, children, ...attributes }) {
+  const follow = event => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+    navigate(href);
+  };
+  return html`<a href=${href} onClick=${follow} ...${attributes}>${children}</a>`;
+}
 
 export const Badge = ({ state, tone = toneOf(state) }) =>
   html`<span class="badge ${tone}"><i aria-hidden="true">${SIGNS[tone]}</i>${state}</span>`;
@@ -53,8 +65,15 @@ export const NodeTiles = ({ nodes }) => html`<div class="tiles">${nodes.map(node
     <small>v${node.version}${node.state !== 'down' && ` · ${count(node.leases, 'lease')}`}</small>
   <//>`)}</div>`;
 
+/** One entry for probes that all agree, and otherwise those that fail. */
+function summary(probes) {
+  const [first] = probes;
+  if (probes.some(probe => probe.works !== first.works)) return probes.filter(probe => probe.works === false);
+  return [{ ...first, label: first.works === null ? 'not probed' : first.works ? 'all working' : 'all failing' }];
+}
+
 /** What works in a plane right now. */
-export const Strip = ({ probes }) => html`<ul class="strip">${probes.map(({ label, works, failure }) => {
+export const Strip = ({ probes, brief }) => html`<ul class="strip">${(brief ? summary(probes) : probes).map(({ label, works, failure }) => {
   const tone = works === null ? 'idle' : works ? 'good' : 'bad';
   const words = works === null ? 'not probed' : works ? 'works' : `fails: ${failure}`;
   return html`<li key=${label} class="badge ${tone}" title=${words} data-probe=${label} data-works=${String(works)}>
@@ -79,13 +98,13 @@ function moveInMatrix(event) {
   (at(1) ?? at(2))?.focus();
 }
 
-export const Matrix = ({ network: { nodes, links } }) => html`<table class="matrix" onKeyDown=${moveInMatrix}>
+export const Matrix = ({ network: { nodes, links, faults } }) => html`<table class="matrix" onKeyDown=${moveInMatrix}>
   <thead><tr><td></td>${nodes.map(node => html`<th scope="col">${short(node.name)}</th>`)}</tr></thead>
   <tbody>${nodes.map((from, row) => html`<tr key=${from.name}><th scope="row">${short(from.name)}</th>${nodes.map((to, column) => {
     if (from === to) return html`<td></td>`;
     const [tone, text, words] = linkState(links[row][column], from.state !== 'down' && to.state !== 'down');
     return html`<td><${Target} class="link ${tone}" data-link="${from.name} ${to.name}" aria-label="${from.name} to ${to.name}: ${words}"
-      tabindex=${row === 0 && column === 1 ? 0 : -1} onClick=${() => offerLink(from.name, to.name)}>${text}<//></td>`;
+      tabindex=${row === 0 && column === 1 ? 0 : -1} onClick=${() => offerLink(from.name, to.name, faults.filter(fault => links[row][column].faults.includes(fault.step)))}>${text}<//></td>`;
   })}</tr>`)}</tbody>
 </table>`;
 

@@ -2,6 +2,9 @@
 import { html, useEffect, useLayoutEffect, useRef, useState } from './lib.js';
 import { send, store, update } from './store.js';
 
+/** Lines that run SQL, whose answer takes virtual time. */
+const NEEDS_TIME = /^\\(vc|load|stream)\s/;
+
 export function Prompt({ state }) {
   // Only the user changes the target, here or by opening a page. It stays if its virtual cluster is stopped or dropped.
   const opened = state.cluster === undefined ? undefined : state.cluster ?? '';
@@ -18,6 +21,8 @@ export function Prompt({ state }) {
 
   const own = new Set(store.transcript.filter(item => item.echo).map(item => item.line));
   const shown = store.transcript.filter(item => item.echo || item.line === 0 || own.has(item.line));
+  const answered = new Set(store.transcript.filter(item => !item.echo).map(item => item.line));
+  const waits = state.paused && shown.some(item => item.echo && item.line && NEEDS_TIME.test(item.text) && !answered.has(item.line));
   const failed = shown.findLast(item => item.error || item.failure);
   useEffect(() => { if (failed) update({ outputOpen: true }); }, [failed]);
   useLayoutEffect(() => { log.current.scrollTop = log.current.scrollHeight; }, [shown.at(-1), store.outputOpen]);
@@ -47,6 +52,8 @@ export function Prompt({ state }) {
     <pre id="answers" ref=${log} hidden=${!store.outputOpen} tabindex="0" role="log" aria-label="Output">${shown.map(item => item.echo
       ? html`<b>${item.echo}${'\n'}</b>${item.failure && html`<span class="error">${item.failure}${'\n'}</span>`}`
       : item.text && html`<span class=${item.error ? 'error' : null}>${item.text}${'\n'}</span>`)}</pre>
+    ${waits && html`<p id="waiting" role="status">Time is paused, so your statement waits.
+      <button onClick=${() => send('\\time resume')}>Resume</button></p>`}
     <form id="prompt" onSubmit=${submit}>
       <select id="target" aria-label="Virtual cluster that statements go to" value=${target} onChange=${event => choose(event.target.value)}>
         ${names.map(name => html`<option key=${name} value=${name}>${name}${'>'}</option>`)}

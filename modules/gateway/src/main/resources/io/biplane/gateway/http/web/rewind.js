@@ -5,12 +5,20 @@ import { poll, post, update } from './store.js';
 
 const BACK_SECONDS = 30;
 
+const cancel = () => post('console', '\\time rewind cancel');
+
+const Progress = ({ percent }) => html`<label>Rewinding: replaying the session <progress max="100" value=${percent} /> ${percent}%</label>`;
+
+/** On every page, also if the rewind was typed or comes from another tab. */
+const Notice = ({ state }) => typeof state.extras.rewind === 'number' && html`<p id="rewinding" class="notice" role="status">
+  <${Progress} percent=${state.extras.rewind} /><button onClick=${cancel}>Cancel</button></p>`;
+
 function Rewind({ state }) {
   const dialog = useRef();
   const input = useRef();
   const [failure, setFailure] = useState('');
-  const percent = state.extras.rewind;
-  const isRunning = typeof percent === 'number';
+  // The state shows a rewind only from the next poll on.
+  const [isSent, setSent] = useState(false);
 
   const open = () => {
     setFailure('');
@@ -18,12 +26,10 @@ function Rewind({ state }) {
     dialog.current.showModal();
     input.current.select();
   };
-  // The dialog's own flag, since the state shows a rewind only from the next poll on.
-  const isSent = useRef(false);
   const submit = async event => {
     event.preventDefault();
-    if (isSent.current) return;
-    isSent.current = true;
+    if (isSent) return;
+    setSent(true);
     setFailure('');
     try {
       await post('prompt', `\\time rewind to ${input.current.valueAsNumber.toFixed(6)}s`);
@@ -32,22 +38,22 @@ function Rewind({ state }) {
     } catch (refused) {
       setFailure(refused.message);
     }
-    isSent.current = false;
+    setSent(false);
     poll();
   };
 
-  return html`<button id="rewind" aria-haspopup="dialog" onClick=${open}>${isRunning ? `Rewind ${percent}%` : 'Rewind'}</button>
+  return html`<button id="rewind" aria-haspopup="dialog" onClick=${open}>Rewind</button>
     <dialog id="rewind-dialog" ref=${dialog} aria-labelledby="rewind-title"><div><form onSubmit=${submit}>
       <h2 id="rewind-title">Rewind</h2>
       <p>Everything after that moment is discarded, and all SQL connections are closed.
         Time will be ${state.paused ? 'paused' : 'running'}, as it is now.</p>
       <label>Go back to second <input id="rewind-target" ref=${input} type="number" min="0" step="any" required />
         <span class="muted">of ${state.time.toFixed(1)}</span></label>
-      <p id="rewind-status" role="status">${isRunning
-        ? html`<label>Replaying <progress max="100" value=${percent} /> ${percent}%</label>` : failure}</p>
+      <p id="rewind-status" role="status">${isSent ? html`<${Progress} percent=${state.extras.rewind ?? 0} />` : failure}</p>
       <span class="toolbar"><button class="primary">Rewind</button>
-        <button type="button" onClick=${() => dialog.current.close()}>Close</button></span>
+        <button id="rewind-cancel" type="button" onClick=${() => isSent ? cancel() : dialog.current.close()}>Cancel</button></span>
     </form></div></dialog>`;
 }
 
 addPanel('toolbar', Rewind);
+addPanel('notice', Notice);

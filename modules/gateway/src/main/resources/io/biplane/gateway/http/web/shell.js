@@ -1,24 +1,13 @@
 // The frame around every page: header, tabs, prompt and fault menu.
 import { html, useEffect } from './lib.js';
 import { navigate, send, store } from './store.js';
+import { address, Link } from './parts.js';
 import { Slot } from './slots.js';
 import { FaultMenu } from './faults.js';
 import { Prompt } from './prompt.js';
 import { pages } from './pages/index.js';
 
 const SPEEDS = ['x0.1', 'x1', 'x10'];
-
-const address = (cluster, page) =>
-  cluster ? `/?${new URLSearchParams({ cluster, ...(page && { page }) })}` : '/?view=overview';
-
-function Link({ href, children, ...attributes }) {
-  const follow = event => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    navigate(href);
-  };
-  return html`<a href=${href} onClick=${follow} ...${attributes}>${children}</a>`;
-}
 
 function Picker({ state }) {
   // A virtual cluster that was refused has no option.
@@ -63,6 +52,7 @@ function Header({ state }) {
     </nav>`}
     ${store.offline && html`<p class="notice bad" role="alert">
       No answer from this port. If it belongs to a node that is down, paused or isolated, open the console's own port, which the demo's banner names.</p>`}
+    <${Slot} name="notice" state=${state} />
     ${state.paused && state.step && html`<p id="last-step" class="notice" role="status">Last event: <code>${state.step}</code></p>`}
   </header>`;
 }

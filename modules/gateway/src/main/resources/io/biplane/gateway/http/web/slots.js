@@ -1,9 +1,9 @@
 // Places in the shell that other modules fill. A component gets { state }, and may return null.
 import { html } from './lib.js';
 
-const slots = { toolbar: [], aside: [] };
+const slots = { toolbar: [], notice: [], aside: [] };
 
-/** Adds a component for operators: 'toolbar' is beside the time controls, 'aside' is right of the page. */
+/** Adds a component for operators: 'toolbar' is beside the time controls, 'notice' below them, 'aside' is right of the page. */
 export const addPanel = (slot, component) => slots[slot].push(component);
 
 export const Slot = ({ name, state }) =>

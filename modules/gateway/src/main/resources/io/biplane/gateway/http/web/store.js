@@ -101,7 +101,7 @@ export async function post(name, body = '') {
 
 /** Types a line at the session's prompt. `echo` is what the transcript shows of it. */
 export async function send(line, echo = `biplane> ${line}`) {
-  const sent = { echo };
+  const sent = { echo, text: line };
   update({ transcript: [...store.transcript, sent] });
   try {
     sent.line = (await post('console', line)).line;

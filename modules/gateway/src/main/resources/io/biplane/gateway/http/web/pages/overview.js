@@ -1,18 +1,19 @@
 // The two planes at work: the overview of everything, and one virtual cluster's metrics.
 import { html, useState } from '../lib.js';
-import { Badge, Card, Events, Matrix, NodeTiles, Strip, Target } from '../parts.js';
+import { address, Badge, Card, Events, Link, Matrix, NodeTiles, Strip, Target } from '../parts.js';
 import { Traffic } from '../charts.js';
 import { ActiveFaults, offerVirtualCluster } from '../faults.js';
-import { count, number, prefix, short } from '../format.js';
+import { Streams } from '../streams.js';
+import { count, prefix, short } from '../format.js';
 
-function Plane({ plane: { info, probes, leaseholders } }) {
+function Plane({ plane: { info, probes, leaseholders }, brief }) {
   const started = info.service_mode === 'shared';
   return html`<div class="plane" data-plane=${info.name}>
     <p><${Target} onClick=${() => offerVirtualCluster(info, leaseholders)}>${short(info.name)}<//>
-      <span class="muted">${started
-        ? `${count(info.servers.length, 'SQL server')} · ${count(info.sessions, 'session')}`
+      <span class="muted" hidden=${brief && info.system}>${started
+        ? `${brief ? '' : `${count(info.servers.length, 'SQL server')} · `}${count(info.sessions, 'session')}`
         : `${info.data_state} · service ${info.service_mode === 'none' ? 'not started' : info.service_mode}`}</span></p>
-    ${started && html`<${Strip} probes=${probes} />`}
+    ${started && html`<${Strip} probes=${probes} brief=${brief} />`}
   </div>`;
 }
 
@@ -25,44 +26,45 @@ function Links({ network }) {
   </details>`;
 }
 
-function Cluster({ cluster: { name, virtualized, planes, nodes, network } }) {
+/** `brief` leaves room for a second cluster. */
+function Cluster({ cluster: { name, virtualized, planes, nodes, network }, brief }) {
   const [system, ...data] = planes;
-  return html`<section class="card cluster" data-cluster=${name}>
+  const heading = brief ? 'unseen' : null;
+  return html`<section class="card cluster ${brief ? 'brief' : ''}" data-cluster=${name}>
     <h2 class=${name ? null : 'unseen'}>Cluster ${name}</h2>
-    ${virtualized && html`<div class="layer data"><h3>Data planes ${data.length === 0 && html`<small>none yet</small>`}</h3>
-      ${data.map(plane => html`<${Plane} key=${plane.info.id} plane=${plane} />`)}</div>`}
+    <${Link} class="ranges" href=${address(name ? `${name}.system` : 'system', 'ranges')}>Ranges<//>
+    ${virtualized && (data.length > 0 || !brief) && html`<div class="layer data">
+      <h3 class=${heading}>Data planes ${data.length === 0 && html`<small>none yet</small>`}</h3>
+      ${data.map(plane => html`<${Plane} key=${plane.info.id} plane=${plane} brief=${brief} />`)}</div>`}
     <div class="layer control">
-      <h3>${virtualized ? 'Control plane' : 'One plane, not virtualized'}</h3>
-      ${system && html`<${Plane} plane=${system} />`}
+      <h3 class=${heading}>${virtualized ? 'Control plane' : 'One plane, not virtualized'}</h3>
+      ${system && html`<${Plane} plane=${system} brief=${brief} />`}
       <${NodeTiles} nodes=${nodes} />
       ${nodes.length > 1 && html`<${Links} network=${network} />`}
     </div>
   </section>`;
 }
 
-const Streams = ({ streams }) => html`<div id="streams" class="streams">
-  ${streams.length === 0 && html`<p class="muted">No replication stream. The demo's banner shows how to start one.</p>`}
-  ${streams.map(({ name, status, lag }) => html`<p key=${name}>
-    Stream into <b>${name}</b> <${Badge} state=${status} /> ${lag !== null && html`<span>lag <b>${number(lag)} s</b></span>`}</p>`)}
-</div>`;
-
 const ProbeNote = ({ planes }) => planes.some(plane => plane.probes.some(probe => probe.works === null))
   && html`<p class="muted hint">The probes behind these strips start with a load.</p>`;
 
-export function Overview({ data: { clusters, charts, streams } }) {
+export function Overview({ data: { clusters, charts, streams, pairs }, state }) {
   const planes = clusters.flatMap(cluster => cluster.planes);
   const served = planes.map(plane => plane.info).filter(info => info.servers.length > 0);
   const [first, second] = clusters;
-  return html`<div class="overview">
+  // Beside a lesson, or with many nodes, the clusters need their whole column.
+  const hasRoom = !state.extras.lesson && first.nodes.length <= 6;
+  return html`<div class="overview filling">
     <div class="stack">
-      <${Cluster} cluster=${first} />
+      <${Cluster} cluster=${first} brief=${!!second} />
+      ${second && html`<${Streams} streams=${streams} pairs=${pairs} clusters=${clusters} /><${Cluster} cluster=${second} brief />`}
       <${ActiveFaults} faults=${charts.faults} />
-      ${second && html`<${Streams} streams=${streams} /><${Cluster} cluster=${second} />`}
-      <${ProbeNote} planes=${planes} />
+      ${!second && html`<${ProbeNote} planes=${planes} />`}
+      ${hasRoom && html`<${Events} />`}
     </div>
     <div class="stack">
       <${Traffic} charts=${charts} streams=${streams} loadIn=${(served.find(info => !info.system) ?? served[0])?.name} />
-      <${Events} />
+      ${!hasRoom && html`<${Events} />`}
     </div>
   </div>`;
 }

@@ -2,7 +2,8 @@
 import { html } from '../lib.js';
 import { Badge, Card, Matrix, RangeStats, Table, Target } from '../parts.js';
 import { FaultLanes, LagChart, WindowPicker } from '../charts.js';
-import { offerNode, offerVirtualCluster } from '../faults.js';
+import { ActiveFaults, offerNode, offerVirtualCluster } from '../faults.js';
+import { StreamStatus } from '../streams.js';
 import { number, short } from '../format.js';
 
 export const Nodes = ({ data: { nodes, range_states } }) => html`
@@ -42,9 +43,10 @@ export const Ranges = ({ data: { nodes, ranges } }) => html`
   <//>`;
 
 export const Network = ({ data, state }) => html`
+  <${ActiveFaults} faults=${data.faults} />
   <${Card} title="Network" note="mean round trip in ms; a row sends, a column receives">
     <${Matrix} network=${data} />
-    ${state.operator && html`<p class="muted hint">Choose a link to cut, delay or damage it. The arrow keys move between links.</p>`}
+    ${state.operator && html`<p class="muted hint">Choose a link to cut, delay, damage or heal it. The arrow keys move between links.</p>`}
   <//>`;
 
 export const VirtualClusters = ({ data }) => html`
@@ -66,7 +68,7 @@ export const Replication = ({ data: { streams, range_states, charts } }) => html
     <${Table} id="streams" rows=${streams} rowKey=${stream => stream.name}
       empty="No virtual cluster is replicated into this cluster. A stream is listed on its standby." columns=${[
         ['Virtual cluster', stream => html`<b>${stream.name}</b>`],
-        ['Status', stream => html`<${Badge} state=${stream.status} />`],
+        ['Status', stream => html`<${StreamStatus} stream=${stream} />`],
         ['Lag', stream => stream.lag === null ? '–' : `${number(stream.lag)} s`, 'number'],
       ]} />
     ${streams.length > 0 && html`<${FaultLanes} charts=${charts} /><${LagChart} charts=${charts} streams=${streams} />`}
