@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** One headless Chromium for all tests. Elements are named by CSS selectors. */
 final class Browser {
@@ -138,6 +139,14 @@ final class Browser {
                 selector + " with " + text,
                 () -> String.join("\n", texts(selector)),
                 found -> found.contains(text));
+    }
+
+    /** Waits until a chart's text for screen readers contains the pattern. */
+    void awaitChart(String id, String pattern) {
+        await(
+                "chart " + id + " with " + pattern,
+                () -> find("#" + id + " .plot").getDomAttribute("aria-label"),
+                Pattern.compile(pattern).asPredicate());
     }
 
     /** Presses keys, wherever the focus is. */

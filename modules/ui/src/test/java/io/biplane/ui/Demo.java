@@ -31,6 +31,7 @@ final class Demo implements AutoCloseable {
     private final Thread command;
     private final int consolePort;
     private int seen;
+    private volatile int exitCode = -1;
 
     /**
      * Returns once the console answers.
@@ -61,7 +62,8 @@ final class Demo implements AutoCloseable {
                 System::nanoTime,
                 () -> ScenarioEngine.installed().orElseThrow(),
                 new Timings(System::nanoTime, () -> 0));
-        command = new Thread(() -> BiplaneCommand.execute(environment, all.toArray(new String[0])));
+        command = new Thread(
+                () -> exitCode = BiplaneCommand.execute(environment, all.toArray(new String[0])));
         command.setDaemon(true);
         command.start();
         await("Console: " + Pattern.quote(url("/")));
@@ -99,6 +101,11 @@ final class Demo implements AutoCloseable {
     /** Everything printed so far. */
     String printed() {
         return printed.toString(UTF_8);
+    }
+
+    /** Of the command, once it is closed. */
+    int exitCode() {
+        return exitCode;
     }
 
     @Override

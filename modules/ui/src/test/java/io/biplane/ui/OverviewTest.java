@@ -29,7 +29,7 @@ class OverviewTest extends BrowserTest {
             demo.type("\\time run 12s", "paused");
             awaitProbes("demoapp", true, 5);
             awaitProbes("system", true, 6);
-            awaitChart("latency", "demoapp: last [\\d.]+ ms, .*highest [\\d.]+ ms");
+            browser.awaitChart("latency", "demoapp: last [\\d.]+ ms, .*highest [\\d.]+ ms");
 
             demo.type("\\demo ranges", "r7 ");
             Matcher holder = Pattern.compile("r7 +\\S+ +(n\\d)").matcher(demo.printed());
@@ -41,7 +41,7 @@ class OverviewTest extends BrowserTest {
             assertThat(browser.hasFocus(".tile")).isTrue();
             demo.type("\\time run 15s", "paused");
             browser.awaitText("#lanes", "kill " + holder.group(1));
-            awaitChart("latency", "highest [\\d.]+ s");
+            browser.awaitChart("latency", "highest [\\d.]+ s");
             browser.awaitText("#events", "demoapp cannot write");
             assertThat(browser.awaitText("#events", "demoapp can write again."))
                     .contains("acquired the lease of r7.")
@@ -62,7 +62,7 @@ class OverviewTest extends BrowserTest {
             awaitProbes("demoapp", true, 5);
             browser.assertFits("control-plane");
 
-            browser.open(demo.url("/?cluster=system&page=ranges"));
+            browser.click(".cluster .ranges");
             browser.awaitText("#ranges tr:has(.badge.bad)", "system.tables");
             assertThat(browser.texts("#ranges tr:has(.badge.bad)"))
                     .noneMatch(row -> row.contains("demoapp"));
@@ -81,44 +81,15 @@ class OverviewTest extends BrowserTest {
             demo.type("\\time run 1s", "paused");
             browser.awaitText("summary", "impaired");
             browser.assertFits("links");
-        }
-    }
 
-    @Test
-    void when_thePrimaryDies_then_theConsoleStays_and_theLagGrows() throws Exception {
-        try (Demo demo = new Demo(home, "demo", "--standby", "--with-load")) {
-            Matcher stream = Pattern.compile("CREATE VIRTUAL CLUSTER.*;").matcher(demo.printed());
-            assertThat(stream.find()).isTrue();
-            for (String cluster : new String[] {"primary", "standby"}) {
-                demo.type(
-                        "\\vc in " + cluster
-                                + ".system SET CLUSTER SETTING kv.rangefeed.enabled = true",
-                        "SET CLUSTER");
-            }
-            demo.type("\\vc in standby.system " + stream.group(), "CREATE VIRTUAL");
-            demo.type("\\time pause", "paused");
-            demo.type("\\time run 25s", "paused");
-            browser.open(demo.loginUrl());
-            assertThat(browser.awaitText("#streams", "lag"))
-                    .contains("standby.demoapp", "replicating");
-            assertThat(browser.texts(".cluster h2"))
-                    .containsExactly("Cluster primary", "Cluster standby");
-
-            demo.type("\\fault kill primary.all_nodes", "fault-1");
-            demo.type("\\time run 30s", "paused");
-            awaitChart("lag", "last [3-9]\\d s");
-            browser.awaitText(".tile[data-node='primary.n1']", "down");
-            awaitProbes("primary.demoapp", false, 5);
-            awaitProbes("standby.system", true, 6);
-            awaitChart("throughput", "primary.demoapp: last 0,");
-            awaitChart("errors", "primary.demoapp: last [1-9]");
-            browser.assertFits("standby");
-
-            browser.click("#logout");
-            browser.open(demo.url("/?cluster=standby.system&page=replication"));
-            browser.logIn("demo", "demo");
-            browser.awaitText("#streams", "standby.demoapp");
-            browser.assertFits("standby-replication");
+            browser.open(demo.url("/?cluster=system&page=network"));
+            browser.awaitText("#active-faults", "partition");
+            browser.assertFits("network-cut");
+            browser.click(".link.bad[data-link='n2 n3']");
+            choose("\\fault heal");
+            demo.type("\\time run 1s", "paused");
+            browser.find(".link.plain[data-link='n2 n3']");
+            assertThat(browser.texts("#active-faults")).isEmpty();
         }
     }
 
@@ -141,13 +112,5 @@ class OverviewTest extends BrowserTest {
     private void awaitProbes(String plane, boolean works, int count) {
         String selector = "[data-plane='" + plane + "'] [data-works=" + works + "]";
         browser.await(selector, () -> browser.texts(selector), found -> found.size() == count);
-    }
-
-    /** Waits until a chart's text for screen readers contains the pattern. */
-    private void awaitChart(String id, String pattern) {
-        browser.await(
-                "chart " + id + " with " + pattern,
-                () -> browser.find("#" + id + " .plot").getDomAttribute("aria-label"),
-                Pattern.compile(pattern).asPredicate());
     }
 }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Each bundled lesson makes its point; a teacher's own lesson is checked, played and replayed. */
+/**
+ * A lesson is checked, played and replayed. {@code LessonsTest} in modules/ui plays all bundled
+ * ones.
+ */
 class LessonTest {
     private static final String OWN = """
             scenario: a copy
@@ -76,78 +79,6 @@ class LessonTest {
                         "on, because the operator wins");
     }
 
-    @Test
-    void administration_hangs_while_the_application_has_no_error() {
-        String out = play("control-plane-down");
-
-        assertThat(answers(out)).containsExactly("All of them", "It hangs", "Yes");
-        assertThat(value(out, "Shop operations now"))
-                .isGreaterThan(0.9 * value(out, "On the normal day"));
-    }
-
-    @Test
-    void a_data_plane_is_down_beside_a_working_neighbour_and_control_plane() {
-        String out = play("data-plane-down");
-
-        assertThat(answers(out))
-                .containsExactly("Less than a second, if at all", "All of them", "None");
-        assertThat(out).contains("* CREATE VIRTUAL CLUSTER in system: succeeded");
-    }
-
-    @Test
-    void only_the_death_of_the_leaseholder_is_an_outage() {
-        String out = play("leaseholder-dies");
-
-        assertThat(answers(out))
-                .containsExactly(
-                        "Less than 20 ms", "Less than a second, if at all", "A few seconds", "Yes");
-        assertThat(out).containsPattern("Node with the lease now: n[13]");
-        assertThat(value(out, "Median write")).isGreaterThan(value(out, "Median read"));
-    }
-
-    @Test
-    void only_the_virtualized_drain_refuses_flows_and_slows_scans_more() {
-        String out = play("drain");
-
-        assertThat(answers(out))
-                .containsExactly("About the same", "None", "Some are sent to n3 and refused");
-        assertThat(value(out, "Scan p90 in this drain"))
-                .isGreaterThan(2 * value(out, "Scan p90 before"))
-                .isGreaterThan(1.5 * value(out, "Scan p90 in the plain drain"));
-    }
-
-    @Test
-    void an_upgrade_has_an_order_and_a_point_of_no_return() {
-        assertThat(answers(play("upgrade")))
-                .containsExactly(
-                        "Still 25.1",
-                        "It is still there",
-                        "No, something else must come first",
-                        "Still 25.1",
-                        "No, it refuses");
-    }
-
-    @Test
-    void admission_control_protects_the_quiet_neighbour_at_little_cost() {
-        String out = play("noisy-neighbour");
-        String fair = out.substring(out.indexOf("Take turns"));
-
-        assertThat(answers(out)).hasSize(3).startsWith("It rises further");
-        assertThat(value(fair, "Shop median")).isLessThan(value(fair, "Shop median before") / 3);
-        assertThat(value(fair, "Batch operations"))
-                .isGreaterThan(0.85 * value(fair, "Batch operations before"));
-    }
-
-    @Test
-    void a_failover_loses_the_writes_within_the_lag() {
-        String out = play("failover");
-
-        assertThat(answers(out))
-                .containsExactly(
-                        "More than 10 seconds", "None, until someone acts", "Only the tea");
-        assertThat(value(out, "Time that they span (RPO)")).isLessThan(value(out, "Largest lag"));
-    }
-
     private String own(String text) throws IOException {
         return Files.writeString(folder.resolve("own.yaml"), text).toString();
     }
@@ -173,6 +104,27 @@ class LessonTest {
         assertThat(session.out())
                 .contains("the state `drained(n1)` was not reached within 1s")
                 .doesNotContain("Exercise");
+    }
+
+    @Test
+    void an_exercise_must_need_its_answer_and_be_solved_by_it() throws IOException {
+        String text = OWN.replace("exercise: Subtract", """
+                exercise:
+                    task: Repair it
+                    goals: [{ label: Down, value: nodes_down, expect: 0, otherwise: Start n3 }]
+                    answer: ['\\fault restart n3', wait: 2s]\
+                """);
+        assertThat(play(own(text)))
+                .containsSubsequence(
+                        "[missed] Down: 1 (goal: 0)", "Start n3", "[reached] Down: 0", "Recap");
+
+        Session session = new Session();
+        assertThat(session.run("lesson", "--headless", own(text.replace("expect: 0", "expect: 1"))))
+                .isEqualTo(1);
+        assertThat(session.run("lesson", "--headless", own(text.replace("restart n3", "kill n2"))))
+                .isEqualTo(1);
+        assertThat(session.out())
+                .containsSubsequence("reached before the student", "does not reach the goals");
     }
 
     @Test
