@@ -10,6 +10,9 @@ public record ClusterVersion(int year, int release) implements Comparable<Cluste
     /** From here on table ranges use leader leases. Source: docs/reference/operations.md §1. */
     public static final ClusterVersion LEADER_LEASES = new ClusterVersion(25, 2);
 
+    /** From here on, explicit SERIALIZABLE transactions buffer their writes by default. */
+    public static final ClusterVersion BUFFERED_WRITES = new ClusterVersion(26, 2);
+
     /** Length of the longest that {@link #toString} gives: two whole numbers and a point. */
     public static final int TEXT_LENGTH_MAX = 21;
 

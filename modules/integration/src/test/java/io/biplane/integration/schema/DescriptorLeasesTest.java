@@ -41,8 +41,11 @@ class DescriptorLeasesTest {
         user = test.client("c2");
         changer.connect("n1", "main");
         user.connect("n3", "main");
+        seconds(changer, "SET autocommit_before_ddl = off");
         seconds(changer, "CREATE TABLE other (k INT8 PRIMARY KEY)");
         seconds(changer, CREATE);
+        // Otherwise a backfill waits for the user's open transaction.
+        seconds(user, "SET kv_transaction_buffered_writes_enabled = on");
         test.runFor(2);
         seconds(user, "INSERT INTO t VALUES (0, 'old')");
         seconds(user, "DELETE FROM t WHERE k = 0");

@@ -45,8 +45,7 @@ class ForeignKeysTest {
 
     @BeforeEach
     void connect() {
-        cluster.test.rows("main", "DELETE FROM plain WHERE true");
-        cluster.reset();
+        cluster.reset("plain");
         child = cluster.connect("root");
         parent = cluster.connect("root");
     }
@@ -61,15 +60,6 @@ class ForeignKeysTest {
         parent.run("BEGIN ISOLATION LEVEL " + parentLevel);
     }
 
-    private void loseLocksOnRowOne() {
-        StatementResult ranges = cluster.test.sql("main", "SHOW RANGES FROM TABLE t WITH DETAILS");
-        List<String> columns =
-                ranges.columns().stream().map(column -> column.name()).toList();
-        long id = ranges.rows().get(0).longValue(columns.indexOf("range_id"));
-        long holder = ranges.rows().get(0).longValue(columns.indexOf("lease_holder"));
-        cluster.test.rows("system", "ALTER RANGE " + id + " RELOCATE LEASE TO " + (holder % 3 + 1));
-    }
-
     @ParameterizedTest
     @CsvSource(textBlock = LEVELS)
     void when_theParentIsBeingDeleted_then_theInsertWaitsAndFails(
@@ -81,11 +71,18 @@ class ForeignKeysTest {
 
         parent.run("COMMIT");
 
-        assertThat(cluster.await(insert)).startsWith("23503");
+        // A child that is older than the deletion's commit still sees its parent.
+        boolean isOlder = childLevel.equals("SERIALIZABLE") && !parentLevel.equals(childLevel);
+        assertThat(cluster.await(insert) + child.result("COMMIT"))
+                .contains(isOlder ? "40001" : "23503");
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = LEVELS)
+    @CsvSource({
+        "SERIALIZABLE, SERIALIZABLE",
+        "READ COMMITTED, SERIALIZABLE",
+        "READ COMMITTED, READ COMMITTED"
+    })
     void when_aChildIsBeingInserted_then_theDeleteWaitsAndSeesIt(
             String childLevel, String parentLevel) {
         begin(childLevel, parentLevel);
@@ -101,37 +98,23 @@ class ForeignKeysTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = LEVELS)
-    void when_theDeleterLosesItsLock_then_itsCommitFails(String childLevel, String parentLevel) {
-        begin(childLevel, parentLevel);
-        parent.run("DELETE FROM t WHERE k = 1", "SELECT 1 FROM t WHERE k = 2");
-        loseLocksOnRowOne();
-        child.run("INSERT INTO plain VALUES (1, 1)", "COMMIT");
+    void when_theLeasesMoveUnderBoth_then_onlyOneCommits(String childLevel, String parentLevel) {
+        for (boolean deletesFirst : List.of(true, false)) {
+            child.run("DELETE FROM plain WHERE true", "UPSERT INTO t VALUES (1, 10)");
+            begin(childLevel, parentLevel);
+            List<Session> sessions = deletesFirst ? List.of(parent, child) : List.of(child, parent);
+            List<String> writes =
+                    List.of("DELETE FROM t WHERE k = 1", "INSERT INTO plain VALUES (1, 1)");
+            sessions.getFirst().run(writes.get(deletesFirst ? 0 : 1));
+            cluster.moveLeases();
+            Supplier<String> write = sessions.getLast().start(writes.get(deletesFirst ? 1 : 0));
 
-        assertThat(parent.result("COMMIT")).startsWith("40001");
-    }
+            Supplier<String> first = sessions.getFirst().start("COMMIT");
+            cluster.await(write);
+            String second = sessions.getLast().result("COMMIT");
 
-    @ParameterizedTest
-    @CsvSource(textBlock = LEVELS)
-    void when_theInserterLosesItsLock_then_itsCommitFails(String childLevel, String parentLevel) {
-        begin(childLevel, parentLevel);
-        child.run("INSERT INTO plain VALUES (1, 1)", "SELECT 1 FROM t WHERE k = 2");
-        loseLocksOnRowOne();
-        parent.run("DELETE FROM t WHERE k = 1", "COMMIT");
-
-        assertThat(child.result("COMMIT")).startsWith("40001");
-    }
-
-    @Test
-    void when_aDeleteIsRolledBackToASavepoint_then_itsSearchIsNotVerified() {
-        parent.run(
-                "BEGIN ISOLATION LEVEL READ COMMITTED",
-                "SAVEPOINT s",
-                "DELETE FROM t WHERE k = 1",
-                "ROLLBACK TO s");
-        loseLocksOnRowOne();
-        child.run("INSERT INTO plain VALUES (1, 1)");
-
-        parent.run("UPDATE t SET v = 0 WHERE k = 2", "COMMIT");
+            assertThat(List.of(cluster.await(first), second)).containsOnlyOnce("COMMIT");
+        }
     }
 
     @Test

@@ -57,13 +57,20 @@ class AnomaliesTest {
         return cluster.test.rows("main", "SELECT v FROM t ORDER BY k");
     }
 
-    /** The second of two transactions that cannot both be serialized. */
-    private static void assertSecondCommit(String result, Isolation level) {
-        assertThat(result)
+    /** Commits two transactions that cannot both be serialized. The older one has been pushed. */
+    private void assertCommits(Isolation level) {
+        assertThat(a.result("COMMIT"))
                 .matches(
                         level == Isolation.READ_COMMITTED
                                 ? "COMMIT"
                                 : "40001 .*RETRY_SERIALIZABLE.*");
+        b.run("COMMIT");
+    }
+
+    /** A SERIALIZABLE read would wait for the writes of {@code a} and {@code b}. */
+    private void bufferWrites() {
+        List.of(a, b)
+                .forEach(writer -> writer.run("SET kv_transaction_buffered_writes_enabled = on"));
     }
 
     /** Write cycle. */
@@ -76,7 +83,7 @@ class AnomaliesTest {
         assertThat(second.get()).isEqualTo(Contenders.WAITING);
         a.run(set(2, 21), "COMMIT");
         assertThat(cluster.await(second)).isEqualTo("UPDATE 1");
-        assertThat(committed()).containsExactly("[11]", "[21]");
+        assertThat(read(c, 2)).isEqualTo("[[21]]");
         b.run(set(2, 22), "COMMIT");
         assertThat(committed()).containsExactly("[12]", "[22]");
     }
@@ -87,8 +94,9 @@ class AnomaliesTest {
     void g1a_aborted_writes_are_not_read(Isolation level) {
         begin(level);
         a.run(set(1, 101), set(2, 102));
-        assertThat(b.run("SELECT v FROM t ORDER BY k")).isEqualTo("[[10], [20]]");
+        Supplier<String> read = b.start("SELECT v FROM t ORDER BY k");
         a.run("ROLLBACK");
+        assertThat(cluster.await(read)).isEqualTo("[[10], [20]]");
         assertThat(b.run("SELECT v FROM t ORDER BY k")).isEqualTo("[[10], [20]]");
         b.run("COMMIT");
     }
@@ -99,10 +107,11 @@ class AnomaliesTest {
     void g1b_intermediate_writes_are_not_read(Isolation level) {
         begin(level);
         a.run(set(1, 101), set(2, 21));
-        assertThat(read(b, 1)).isEqualTo("[[10]]");
+        Supplier<String> read = b.start("SELECT v FROM t WHERE k = 1");
         a.run(set(1, 11), "COMMIT");
-        assertThat(b.result("SELECT v FROM t WHERE k = 1"))
-                .matches(level == Isolation.READ_COMMITTED ? "..11.." : "..10..|40001 .*");
+        assertThat(cluster.await(read))
+                .isEqualTo(level == Isolation.READ_COMMITTED ? "[[10]]" : "[[11]]");
+        assertThat(read(b, 1)).isEqualTo("[[11]]");
     }
 
     /** Circular information flow. */
@@ -113,15 +122,18 @@ class AnomaliesTest {
         a.run(set(1, 11));
         b.run(set(2, 22));
         assertThat(read(a, 2)).isEqualTo("[[20]]");
-        assertThat(read(b, 1)).isEqualTo("[[10]]");
+        Supplier<String> read = b.start("SELECT v FROM t WHERE k = 1");
         a.run("COMMIT");
-        assertSecondCommit(b.result("COMMIT"), level);
+        assertThat(cluster.await(read))
+                .isEqualTo(level == Isolation.READ_COMMITTED ? "[[10]]" : "[[11]]");
+        b.run("COMMIT");
     }
 
     /** Observed transaction vanishes. */
     @ParameterizedTest
     @EnumSource(Isolation.class)
     void otv_a_transaction_that_was_seen_does_not_vanish(Isolation level) {
+        bufferWrites();
         begin(level);
         a.run(set(1, 11), set(2, 19));
         Supplier<String> second = b.start(set(1, 12));
@@ -187,10 +199,9 @@ class AnomaliesTest {
         b.run("SELECT * FROM t WHERE k IN (1, 2)");
         a.run(set(1, 11));
         b.run(set(2, 21));
-        a.run("COMMIT");
-        assertSecondCommit(b.result("COMMIT"), level);
+        assertCommits(level);
         assertThat(committed())
-                .containsExactly("[11]", level == Isolation.READ_COMMITTED ? "[21]" : "[20]");
+                .containsExactly(level == Isolation.READ_COMMITTED ? "[11]" : "[10]", "[21]");
     }
 
     /** Write skew over a predicate. */
@@ -202,8 +213,7 @@ class AnomaliesTest {
         assertThat(b.run("SELECT * FROM t WHERE v % 3 = 0")).isEqualTo("[]");
         a.run("INSERT INTO t VALUES (3, 30)");
         b.run("INSERT INTO t VALUES (0, 42)");
-        a.run("COMMIT");
-        assertSecondCommit(b.result("COMMIT"), level);
+        assertCommits(level);
     }
 
     /**

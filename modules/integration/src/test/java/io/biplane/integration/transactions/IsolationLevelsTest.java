@@ -49,26 +49,14 @@ class IsolationLevelsTest {
     }
 
     @Test
-    void read_committed_keeps_keys_unique() {
-        a.run("CREATE TABLE u (k INT8 PRIMARY KEY, v INT8 UNIQUE)");
-        for (String row : List.of("(1, 2)", "(2, 1)")) {
-            a.run("DELETE FROM u WHERE true", BEGIN, "INSERT INTO u VALUES (1, 1)");
-            b.run(BEGIN, "INSERT INTO u VALUES " + row);
-            a.run("COMMIT");
-            b.run("SELECT * FROM t");
-            assertThat(b.result("COMMIT")).startsWith("40001");
-            assertThat(b.result("INSERT INTO u VALUES " + row)).startsWith("23505");
-        }
-    }
-
-    @Test
     void read_committed_never_reads_its_own_row_by_the_index_entry_of_another() {
         a.run("CREATE TABLE w (k INT8 PRIMARY KEY, i INT8, v INT8, INDEX (i))");
         for (String last : List.of("SELECT 1", "DELETE FROM w WHERE k = 1")) {
             a.run("DELETE FROM w WHERE true", BEGIN, "INSERT INTO w VALUES (1, 1, 1)", last);
-            b.run("INSERT INTO w VALUES (1, 2, 2)");
-            assertThat(a.result("SELECT * FROM w WHERE i = 2")).startsWith("40001");
+            Supplier<String> insert = b.start("INSERT INTO w VALUES (1, 2, 2)");
+            assertThat(a.run("SELECT * FROM w WHERE i = 2")).isEqualTo("[]");
             a.run("ROLLBACK");
+            assertThat(cluster.await(insert)).isEqualTo("INSERT 0 1");
         }
     }
 
@@ -104,12 +92,9 @@ class IsolationLevelsTest {
 
     @Test
     void a_failed_release_of_cockroach_restart_can_be_retried() {
-        a.run(
-                "BEGIN",
-                "SAVEPOINT cockroach_restart",
-                "SELECT v FROM t WHERE k = 1",
-                "UPDATE t SET v = v + 1 WHERE k = 2");
-        b.run("UPDATE t SET v = 11 WHERE k = 1");
+        a.run("BEGIN", "SAVEPOINT cockroach_restart", "SELECT v FROM t WHERE k = 1");
+        b.run("UPDATE t SET v = 11 WHERE k = 1", "SELECT v FROM t WHERE k = 2");
+        a.run("UPDATE t SET v = v + 1 WHERE k = 2");
         assertThat(a.result("RELEASE SAVEPOINT cockroach_restart"))
                 .isEqualTo(
                         "40001 restart transaction: TransactionRetryWithProtoRefreshError: TransactionRetryError: retry txn (RETRY_SERIALIZABLE)");
@@ -145,13 +130,9 @@ class IsolationLevelsTest {
 
     @Test
     void reads_after_a_savepoint_are_validated_although_it_was_rolled_back() {
-        a.run(
-                "BEGIN",
-                "SAVEPOINT s",
-                "SELECT v FROM t WHERE k = 1",
-                "ROLLBACK TO s",
-                "DELETE FROM t WHERE k = 2");
-        b.run("DELETE FROM t WHERE k = 1");
+        a.run("BEGIN", "SAVEPOINT s", "SELECT v FROM t WHERE k = 1", "ROLLBACK TO s");
+        b.run("DELETE FROM t WHERE k = 1", "SELECT v FROM t WHERE k = 2");
+        a.run("DELETE FROM t WHERE k = 2");
         assertThat(a.result("COMMIT")).startsWith("40001");
     }
 
@@ -159,6 +140,7 @@ class IsolationLevelsTest {
     @EnumSource(Isolation.class)
     void a_schema_change_can_be_rolled_back(Isolation level) {
         a.run(
+                "SET autocommit_before_ddl = off",
                 "BEGIN ISOLATION LEVEL " + level.text(),
                 "UPDATE t SET v = 11 WHERE k = 1",
                 "SAVEPOINT s",

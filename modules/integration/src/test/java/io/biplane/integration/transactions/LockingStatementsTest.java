@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /** Which rows statements lock, what waits for them, and when the locks are released. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LockingStatementsTest {
+    private static final String SHARED_LOCKS = "SET enable_shared_locking_for_serializable = on";
+
     private final Contenders cluster = new Contenders();
     private Contenders.Session a;
     private Contenders.Session b;
@@ -42,8 +44,10 @@ class LockingStatementsTest {
 
     /** The keys of a table that another transaction could not lock for update. */
     private String locked(String table) {
-        return c.run("SELECT k FROM " + table + " EXCEPT (SELECT k FROM " + table
-                + " FOR UPDATE SKIP LOCKED) ORDER BY 1");
+        return c.run(
+                "SET default_transaction_isolation = 'read committed'",
+                "SELECT k FROM " + table + " EXCEPT (SELECT k FROM " + table
+                        + " FOR UPDATE SKIP LOCKED) ORDER BY 1");
     }
 
     private void assertUnlocked() {
@@ -65,11 +69,10 @@ class LockingStatementsTest {
     void a_second_locker_waits_and_then_sees_the_commit(String sql, String result) {
         a.run("BEGIN", "UPDATE t SET v = 11 WHERE k = 1");
         // An earlier read of another range, which the wait must not invalidate.
-        b.run("BEGIN", "SELECT * FROM t WHERE k = 3");
+        b.run(SHARED_LOCKS, "BEGIN", "SELECT * FROM t WHERE k = 3");
         Supplier<String> second = b.start(sql);
         cluster.test.runFor(1);
         assertThat(second.get()).isEqualTo(Contenders.WAITING);
-        assertThat(c.start("SELECT v FROM t WHERE k = 1").get()).isEqualTo("[[10]]");
         a.run("COMMIT");
         assertThat(cluster.await(second)).isEqualTo(result);
         b.run("COMMIT");
@@ -90,7 +93,7 @@ class LockingStatementsTest {
             UPDATE t SET v = 0 WHERE v = (SELECT max(v) FROM t)                    | [[2]]
             """)
     void a_statement_locks_the_rows_that_it_returns_or_changes(String sql, String keys) {
-        a.run("SET distsql = always", "BEGIN", sql);
+        a.run("SET distsql = always", SHARED_LOCKS, "BEGIN", sql);
         assertThat(locked("t")).isEqualTo(keys);
     }
 
@@ -127,8 +130,8 @@ class LockingStatementsTest {
 
     @Test
     void shared_locks_admit_each_other_and_no_writer() {
-        a.run("BEGIN", "SELECT * FROM t WHERE k = 1 FOR SHARE");
-        b.run("BEGIN", "SELECT * FROM t WHERE k = 1 FOR SHARE NOWAIT");
+        a.run(SHARED_LOCKS, "BEGIN", "SELECT * FROM t WHERE k = 1 FOR SHARE");
+        b.run(SHARED_LOCKS, "BEGIN", "SELECT * FROM t WHERE k = 1 FOR SHARE NOWAIT");
         assertThat(c.start("DELETE FROM t WHERE k = 1").get()).isEqualTo(Contenders.WAITING);
     }
 

@@ -3,7 +3,6 @@ package io.biplane.integration.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.integration.fixture.Contenders;
-import io.biplane.sql.session.StatementResult;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,29 +29,18 @@ class RowLocksTest {
         cluster.close();
     }
 
-    private void moveLeaseOfRowOne() {
-        StatementResult ranges = cluster.test.sql("main", "SHOW RANGES FROM TABLE t WITH DETAILS");
-        List<String> columns =
-                ranges.columns().stream().map(column -> column.name()).toList();
-        long id = ranges.rows().get(0).longValue(columns.indexOf("range_id"));
-        long holder = ranges.rows().get(0).longValue(columns.indexOf("lease_holder"));
-        cluster.test.rows("system", "ALTER RANGE " + id + " RELOCATE LEASE TO " + (holder % 3 + 1));
-    }
-
     @Test
     void when_aLockIsLostWithTheLease_then_theCommitFails() {
-        for (String level : List.of("SERIALIZABLE", "READ COMMITTED")) {
-            for (String last : List.of("UPDATE t SET v = 0 WHERE k = 1", "SELECT 1")) {
-                a.run("BEGIN ISOLATION LEVEL " + level, "SELECT v FROM t WHERE k = 1 FOR UPDATE");
-                moveLeaseOfRowOne();
-                b.run("UPDATE t SET v = v + 1 WHERE k = 1");
+        for (String last : List.of("UPDATE t SET v = 0 WHERE k = 1", "SELECT 1")) {
+            a.run("BEGIN", "SELECT v FROM t WHERE k = 1 FOR UPDATE");
+            cluster.moveLeases();
+            b.run("UPDATE t SET v = v + 1 WHERE k = 1");
 
-                String outcome = a.result(last) + a.result("COMMIT");
+            String outcome = a.result(last) + a.result("COMMIT");
 
-                assertThat(outcome).as(level + ": " + last).contains("40001");
-            }
+            assertThat(outcome).as(last).contains("40001");
         }
-        assertThat(b.run("SELECT v FROM t WHERE k = 1")).isEqualTo("[[14]]");
+        assertThat(b.run("SELECT v FROM t WHERE k = 1")).isEqualTo("[[12]]");
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param locking with a strength, the batch needs {@code meta} and may hold only gets and scans
  * @param observed clock readings that narrow the uncertainty of a read on those nodes
  * @param isBackground whether it may wait for its tenant's other work on an overloaded node
+ * @param view the transaction's place among the others
  */
 @NullMarked
 public record BatchHeader(
@@ -27,10 +28,11 @@ public record BatchHeader(
         Optional<TxnMeta> meta,
         Locking locking,
         List<ObservedTimestamp> observed,
-        boolean isBackground) {
+        boolean isBackground,
+        TxnView view) {
     /** No deadline, the first epoch, no locks, and normal priority. */
-    public static final BatchHeader DEFAULT =
-            new BatchHeader(Timestamp.MAX, 0, Optional.empty(), Locking.NONE, List.of(), false);
+    public static final BatchHeader DEFAULT = new BatchHeader(
+            Timestamp.MAX, 0, Optional.empty(), Locking.NONE, List.of(), false, TxnView.DEFAULT);
 
     public BatchHeader {
         observed = List.copyOf(observed);

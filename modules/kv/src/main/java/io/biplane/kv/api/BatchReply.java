@@ -62,7 +62,16 @@ public sealed interface BatchReply {
     record ConditionFailed(Key key, Optional<byte[]> actual) implements BatchReply {}
 
     /** A validated read has been overwritten at {@code at}: the transaction must be run again. */
-    record RefreshFailed(Key key, Timestamp at) implements BatchReply {}
+    record RefreshFailed(Key key, Timestamp at) implements BatchReply {
+        /** The key has an uncommitted write of another transaction, which may yet roll back. */
+        public static RefreshFailed uncommitted(Key key) {
+            return new RefreshFailed(key, Timestamp.ZERO);
+        }
+
+        public boolean isUncommitted() {
+            return at.isZero();
+        }
+    }
 
     /** Nothing was done: the writes would have taken effect at {@code at}, which is too late. */
     record DeadlineExceeded(Timestamp at) implements BatchReply {}
@@ -100,7 +109,11 @@ public sealed interface BatchReply {
     record ClockUntrusted(String message) implements BatchReply {}
 
     /** The transaction was aborted and must be run again. The reason is the modelled system's. */
-    record TxnAborted(String reason) implements BatchReply {}
+    record TxnAborted(String reason) implements BatchReply {
+        /** Another transaction has aborted it. */
+        public static final TxnAborted RECORD_FOUND =
+                new TxnAborted("ABORT_REASON_ABORTED_RECORD_FOUND");
+    }
 
     /** An admin request cannot be carried out as asked; nothing was changed. */
     record Rejected(String message) implements BatchReply {}

@@ -82,36 +82,53 @@ public record BatchRequest(
         return header.isBackground();
     }
 
+    public TxnView view() {
+        return header.view();
+    }
+
+    public BatchRequest withView(TxnView view) {
+        return view.equals(view())
+                ? this
+                : with(new BatchHeader(
+                        deadline(), epoch(), meta(), locking(), observed(), isBackground(), view));
+    }
+
     public BatchRequest withDeadline(Timestamp deadline) {
-        return with(
-                new BatchHeader(deadline, epoch(), meta(), locking(), observed(), isBackground()));
+        return with(new BatchHeader(
+                deadline, epoch(), meta(), locking(), observed(), isBackground(), view()));
     }
 
     public BatchRequest withEpoch(long epoch) {
-        return with(
-                new BatchHeader(deadline(), epoch, meta(), locking(), observed(), isBackground()));
+        return with(new BatchHeader(
+                deadline(), epoch, meta(), locking(), observed(), isBackground(), view()));
     }
 
     public BatchRequest withMeta(TxnMeta meta) {
         return with(new BatchHeader(
-                deadline(), epoch(), Optional.of(meta), locking(), observed(), isBackground()));
+                deadline(),
+                epoch(),
+                Optional.of(meta),
+                locking(),
+                observed(),
+                isBackground(),
+                view()));
     }
 
     public BatchRequest withLocking(Locking locking) {
-        return with(
-                new BatchHeader(deadline(), epoch(), meta(), locking, observed(), isBackground()));
+        return with(new BatchHeader(
+                deadline(), epoch(), meta(), locking, observed(), isBackground(), view()));
     }
 
     public BatchRequest withObserved(List<ObservedTimestamp> observed) {
-        return with(
-                new BatchHeader(deadline(), epoch(), meta(), locking(), observed, isBackground()));
+        return with(new BatchHeader(
+                deadline(), epoch(), meta(), locking(), observed, isBackground(), view()));
     }
 
     public BatchRequest withBackground(boolean isBackground) {
         return isBackground == isBackground()
                 ? this
                 : with(new BatchHeader(
-                        deadline(), epoch(), meta(), locking(), observed(), isBackground));
+                        deadline(), epoch(), meta(), locking(), observed(), isBackground, view()));
     }
 
     private BatchRequest with(BatchHeader next) {
@@ -128,7 +145,8 @@ public record BatchRequest(
                 at,
                 limit,
                 requests,
-                new BatchHeader(Timestamp.MAX, 0, meta(), locking(), List.of(), isBackground()));
+                new BatchHeader(
+                        Timestamp.MAX, 0, meta(), locking(), List.of(), isBackground(), view()));
     }
 
     /**

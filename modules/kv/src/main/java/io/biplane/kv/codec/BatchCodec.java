@@ -2,8 +2,6 @@ package io.biplane.kv.codec;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
-import io.biplane.base.codec.CorruptDataException;
-import io.biplane.base.codec.CorruptDataException.Reason;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
@@ -14,6 +12,7 @@ import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.TxnView;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +51,8 @@ public final class BatchCodec {
     private static final int HAS_LOCKING = 8;
     private static final int HAS_OBSERVED = 16;
     private static final int IS_BACKGROUND = 32;
+    private static final int IS_REPLICATED = 64;
+    private static final int HAS_VIEW = 128;
     /** Length, kind, and an empty key. */
     private static final int REQUEST_BYTES_MIN = 3;
 
@@ -69,12 +70,15 @@ public final class BatchCodec {
         }
         boolean hasDeadline = !batch.deadline().equals(Timestamp.MAX);
         boolean hasLocking = !batch.locking().equals(Locking.NONE);
+        boolean hasView = !batch.view().equals(TxnView.DEFAULT);
         out.u8((hasDeadline ? HAS_DEADLINE : 0)
                 | (batch.epoch() > 0 ? HAS_EPOCH : 0)
                 | (batch.meta().isPresent() ? HAS_META : 0)
                 | (hasLocking ? HAS_LOCKING : 0)
                 | (batch.observed().isEmpty() ? 0 : HAS_OBSERVED)
-                | (batch.isBackground() ? IS_BACKGROUND : 0));
+                | (batch.isBackground() ? IS_BACKGROUND : 0)
+                | (batch.locking().isReplicated() ? IS_REPLICATED : 0)
+                | (hasView ? HAS_VIEW : 0));
         if (hasDeadline) {
             out.timestamp(batch.deadline());
         }
@@ -89,6 +93,9 @@ public final class BatchCodec {
             out.list(
                     batch.observed(),
                     reading -> out.varint(reading.node().value()).timestamp(reading.at()));
+        }
+        if (hasView) {
+            LockCodec.write(out, batch.view());
         }
     }
 
@@ -177,20 +184,13 @@ public final class BatchCodec {
             in.endSection(outer);
         }
         int flags = in.u8();
-        if (flags
-                > (HAS_DEADLINE
-                        | HAS_EPOCH
-                        | HAS_META
-                        | HAS_LOCKING
-                        | HAS_OBSERVED
-                        | IS_BACKGROUND)) {
-            throw new CorruptDataException(Reason.MALFORMED, "unknown batch flags " + flags);
-        }
         Timestamp deadline = (flags & HAS_DEADLINE) != 0 ? in.timestamp() : Timestamp.MAX;
         long epoch = (flags & HAS_EPOCH) != 0 ? in.varint() : 0;
         Optional<TxnMeta> meta =
                 (flags & HAS_META) != 0 ? Optional.of(TxnCodec.readMeta(in)) : Optional.empty();
-        Locking locking = (flags & HAS_LOCKING) != 0 ? LockCodec.readLocking(in) : Locking.NONE;
+        Locking locking = (flags & HAS_LOCKING) != 0
+                ? LockCodec.readLocking(in, (flags & IS_REPLICATED) != 0)
+                : Locking.NONE;
         List<ObservedTimestamp> observed = (flags & HAS_OBSERVED) != 0
                 ? in.list(2, () -> new ObservedTimestamp(new NodeId(in.varint32()), in.timestamp()))
                 : List.of();
@@ -201,7 +201,13 @@ public final class BatchCodec {
                 uncertainTo,
                 requests,
                 new BatchHeader(
-                        deadline, epoch, meta, locking, observed, (flags & IS_BACKGROUND) != 0));
+                        deadline,
+                        epoch,
+                        meta,
+                        locking,
+                        observed,
+                        (flags & IS_BACKGROUND) != 0,
+                        (flags & HAS_VIEW) != 0 ? LockCodec.readView(in) : TxnView.DEFAULT));
     }
 
     private static KvRequest readRequest(ByteReader in) {

@@ -5,6 +5,7 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.kv.api.LockState;
 import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.TxnView;
 import io.biplane.kv.api.WaitEdge;
 
 import org.jspecify.annotations.NullMarked;
@@ -21,11 +22,26 @@ final class LockCodec {
         out.constant(locking.strength()).constant(locking.policy()).varint(locking.timeoutNanos());
     }
 
-    static Locking readLocking(ByteReader in) {
+    static Locking readLocking(ByteReader in, boolean isReplicated) {
         return new Locking(
                 in.constant(Locking.Strength.values()),
                 in.constant(Locking.Wait.values()),
-                in.varint());
+                in.varint(),
+                isReplicated);
+    }
+
+    static void write(ByteWriter out, TxnView view) {
+        out.bool(view.reader().isPresent());
+        view.reader().ifPresent(id -> BatchCodec.write(out, id));
+        out.signedVarint(view.readPriority()).timestamp(view.commitAt()).bool(view.isFixed());
+    }
+
+    static TxnView readView(ByteReader in) {
+        return new TxnView(
+                in.bool() ? Optional.of(BatchCodec.readId(in)) : Optional.empty(),
+                (int) in.signedVarint(),
+                in.timestamp(),
+                in.bool());
     }
 
     static void writeHolders(ByteWriter out, List<TxnMeta> holders) {

@@ -137,7 +137,8 @@ final class ReadSplit {
                                 batch.meta(),
                                 batch.locking(),
                                 batch.observed(),
-                                batch.isBackground())));
+                                batch.isBackground(),
+                                batch.view())));
     }
 
     private static KvRequest piece(Item item, Span range) {

@@ -26,8 +26,7 @@ import java.util.function.LongSupplier;
  * one range is sent as it is, and any other becomes a {@link ParallelCommit}.
  */
 public final class Coordinator {
-    static final BatchReply ABORTED =
-            new BatchReply.TxnAborted("ABORT_REASON_ABORTED_RECORD_FOUND");
+    static final BatchReply ABORTED = BatchReply.TxnAborted.RECORD_FOUND;
 
     private static final BatchReply DEADLOCKED =
             new BatchReply.TxnAborted("ABORT_REASON_PUSHER_ABORTED");

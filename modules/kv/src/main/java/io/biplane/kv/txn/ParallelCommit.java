@@ -23,6 +23,9 @@ import java.util.function.Consumer;
  * each other range its refreshes and intents, and the record's range the staging, all in parallel.
  * If all intents land at that timestamp, the transaction is committed. If one was pushed higher,
  * the next round moves all of them. Readers wait for intents, so nothing pushes that round.
+ *
+ * <p>The first round takes the transaction's own timestamp, if it has one. Its reads are valid at
+ * that time, so they are refreshed only after a push, and only as far as the push has gone.
  */
 final class ParallelCommit {
     /** Our choice. A third round is needed only if a recovery has interfered with the second. */
@@ -46,9 +49,12 @@ final class ParallelCommit {
     private boolean isInDoubt;
 
     private Timestamp at = Timestamp.ZERO;
+
+    /** The highest time at which an intent has landed. */
+    private Timestamp pushedTo = Timestamp.ZERO;
+
     private int rounds;
     private int inFlight;
-    private boolean isPushed;
     private boolean hasWritten;
     private boolean isStopped;
 
@@ -85,23 +91,38 @@ final class ParallelCommit {
     }
 
     void start() {
-        at = clock.now().max(at.next());
-        for (KvRequest request : batch.requests()) {
-            if (request instanceof KvRequest.Refresh refresh) {
-                at = at.max(refresh.since().next());
-            }
+        Timestamp own = batch.view().commitAt();
+        if (own.isZero() || rounds > 1) {
+            at = present();
+        } else {
+            at = rounds == 0 ? own : pushedTo.next();
         }
+        List<KvRequest> needed = batch.requests().stream()
+                .filter(request -> !(request instanceof KvRequest.Refresh read)
+                        || read.isMark()
+                        || at.isAfter(read.since()))
+                .toList();
         rounds++;
-        isPushed = false;
         if (isInDoubt) {
             // No intent may move until the record shows that the last round has not committed.
             // The staging is not repeated: a range skips the refreshes of a repeated batch.
-            send(List.of(stage), () -> send(batch.requests(), () -> {}));
+            send(List.of(stage), () -> send(needed, () -> {}));
         } else {
             List<KvRequest> all = new ArrayList<>(List.of(stage));
-            all.addAll(batch.requests());
+            all.addAll(needed);
             send(all, () -> {});
         }
+    }
+
+    /** A time above the last round's and above all reads. */
+    private Timestamp present() {
+        Timestamp present = clock.now().max(at.max(pushedTo).next());
+        for (KvRequest request : batch.requests()) {
+            if (request instanceof KvRequest.Refresh refresh && !refresh.isMark()) {
+                present = present.max(refresh.since().next());
+            }
+        }
+        return present;
     }
 
     private void send(List<KvRequest> group, Runnable onSuccess) {
@@ -123,7 +144,8 @@ final class ParallelCommit {
                         Optional.of(txn.meta),
                         batch.locking(),
                         List.of(),
-                        false));
+                        false,
+                        batch.view()));
         inFlight++;
         router.send(part, routed -> {
             isInDoubt |= routed.isInDoubt();
@@ -174,7 +196,7 @@ final class ParallelCommit {
         } else if (record.isPresent() && record.get().isFinal()) {
             fail(Coordinator.ABORTED);
         } else if (reply instanceof BatchReply.Ok ok) {
-            isPushed |= ok.at().isAfter(at);
+            pushedTo = pushedTo.max(ok.at());
             onSuccess.run();
         } else {
             isInDoubt |= reply instanceof BatchReply.Ambiguous;
@@ -183,11 +205,13 @@ final class ParallelCommit {
     }
 
     private void onRoundOver() {
-        if (!isPushed) {
+        if (!pushedTo.isAfter(at)) {
             succeed(at);
             requests.ask(
                     new KvRequest.End(txn.meta, at),
                     seen -> seen.ifPresent(ended -> resolve(ended.record())));
+        } else if (batch.view().isFixed()) {
+            fail(new BatchReply.RefreshFailed(stage.writes().getFirst(), at));
         } else if (rounds < ROUNDS_MAX) {
             start();
         } else {

@@ -10,6 +10,7 @@ import io.biplane.kvserver.command.Trigger;
 import io.biplane.kvserver.evaluate.Fences;
 import io.biplane.kvserver.evaluate.Intents;
 import io.biplane.kvserver.evaluate.ReplayRecords;
+import io.biplane.kvserver.evaluate.ReplicatedLocks;
 import io.biplane.kvserver.evaluate.TxnRecords;
 import io.biplane.kvserver.member.Members;
 import io.biplane.storage.engine.Engine;
@@ -45,6 +46,7 @@ final class RightHalf {
         boolean isMember = isStillMember(engine, self, right);
         new Intents(engine, split.left().id()).split(right, isMember, batch);
         new TxnRecords(engine, split.left().id()).split(right, isMember, batch);
+        new ReplicatedLocks(engine, split.left().id()).split(right, isMember, batch);
         if (!isMember) {
             batch.clear(right.span());
             return;

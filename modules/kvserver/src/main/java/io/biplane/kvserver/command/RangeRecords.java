@@ -63,6 +63,11 @@ public final class RangeRecords {
         return key(range, 'i');
     }
 
+    /** The prefix of the range's replicated locks. */
+    public static Key locks(RangeId range) {
+        return key(range, 'k');
+    }
+
     /** The prefix of the range's transaction records. */
     public static Key transactions(RangeId range) {
         return key(range, 't');

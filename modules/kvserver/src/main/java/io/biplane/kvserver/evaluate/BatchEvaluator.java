@@ -10,8 +10,10 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.api.TxnRecord;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.WriteBatch;
 
@@ -32,6 +34,7 @@ public final class BatchEvaluator {
     private final Fences fences;
     private final Intents intents;
     private final TxnRecords transactions;
+    private final ReplicatedLocks replicatedLocks;
     private final TxnCommands commands;
     private final TimestampCache cache;
     private final GarbageCollection garbage;
@@ -62,7 +65,8 @@ public final class BatchEvaluator {
         this.cache = new TimestampCache(Timestamp.ZERO);
         this.intents = new Intents(engine, range);
         this.transactions = new TxnRecords(engine, range);
-        this.commands = new TxnCommands(intents, transactions, cache, refusal);
+        this.replicatedLocks = new ReplicatedLocks(engine, range);
+        this.commands = new TxnCommands(intents, transactions, replicatedLocks, cache, refusal);
     }
 
     /**
@@ -111,6 +115,11 @@ public final class BatchEvaluator {
         return cache.summary();
     }
 
+    /** Evaluates a batch in a range without locks. */
+    public Evaluation evaluate(BatchRequest batch, RangeDescriptor descriptor, Timestamp now) {
+        return evaluate(batch, descriptor, UncommittedWrites.NONE, now);
+    }
+
     /**
      * Evaluates a batch.
      *
@@ -118,7 +127,11 @@ public final class BatchEvaluator {
      * @param now a new reading of the node's clock, which has been moved up to the batch's times
      *     before
      */
-    public Evaluation evaluate(BatchRequest batch, RangeDescriptor descriptor, Timestamp now) {
+    public Evaluation evaluate(
+            BatchRequest batch,
+            RangeDescriptor descriptor,
+            UncommittedWrites uncommitted,
+            Timestamp now) {
         for (KvRequest request : batch.requests()) {
             if (!descriptor.span().contains(request.routedSpan())) {
                 return Evaluation.failed(new BatchReply.RangeKeyMismatch(List.of(descriptor)));
@@ -139,22 +152,26 @@ public final class BatchEvaluator {
                     : writePage(batch, paged, page, now);
         }
         if (batch.laysIntents()) {
-            return stage(batch, now);
+            return stage(batch, uncommitted, now);
         }
         for (KvRequest request : batch.requests()) {
             if (request instanceof KvRequest.OfTxn) {
                 return commands.evaluate(batch, now);
             }
         }
-        return batch.writes() ? write(batch, now) : read(batch, now);
+        return batch.writes() ? write(batch, uncommitted, now) : read(batch, uncommitted, now);
     }
 
     /** Evaluates a {@linkplain BatchRequest#isLockingRead locking read} of this range's keys. */
-    public Evaluation lock(BatchRequest batch, LockingRead.Locks locks, Timestamp now) {
+    public Evaluation lock(
+            BatchRequest batch,
+            LockingRead.Locks locks,
+            UncommittedWrites uncommitted,
+            Timestamp now) {
         return garbage.refusal(batch.readAt())
                 .map(Evaluation::failed)
-                .orElseGet(
-                        () -> new LockingRead(engine, intents, batch, locks, now).evaluate(cache));
+                .orElseGet(() -> new LockingRead(engine, intents, cache, batch, locks, now)
+                        .evaluate(uncommitted, replicatedLocks));
     }
 
     private Evaluation export(KvRequest.Export export, Pages page, Timestamp upTo) {
@@ -225,7 +242,7 @@ public final class BatchEvaluator {
         return new Evaluation(reply, Optional.of(effect.build()), at);
     }
 
-    private Evaluation read(BatchRequest batch, Timestamp now) {
+    private Evaluation read(BatchRequest batch, UncommittedWrites uncommitted, Timestamp now) {
         boolean chosenHere = batch.readAt().isZero();
         Timestamp at = chosenHere ? now : batch.readAt();
         Timestamp uncertainTo = chosenHere ? now : batch.uncertainTo();
@@ -240,11 +257,22 @@ public final class BatchEvaluator {
         if (!met.isEmpty()) {
             return Evaluation.blocked(met);
         }
-        note(pass, at, now);
+        for (Span span : pass.seen()) {
+            Optional<Key> written = uncommitted.first(span, at);
+            if (written.isPresent()) {
+                return Evaluation.locked(written.get());
+            }
+        }
+        Optional<BatchReply> stale = staleRead(batch, uncommitted, at);
+        if (stale.isPresent()) {
+            return Evaluation.failed(stale.get());
+        }
+        // A transaction's own refresh must not push its commit.
+        note(batch, pass, at, batch.view().reader().isPresent() ? at : now);
         return new Evaluation(new BatchReply.Ok(pass.responses(), at), Optional.empty(), at);
     }
 
-    private Evaluation write(BatchRequest batch, Timestamp now) {
+    private Evaluation write(BatchRequest batch, UncommittedWrites uncommitted, Timestamp now) {
         Optional<BatchReply.Ok> before = records.find(batch.txn());
         Timestamp writeAt = before.map(BatchReply.Ok::at).orElseGet(() -> writeTime(batch, now));
         Optional<BatchReply> refused = refusal.apply(writeAt);
@@ -259,30 +287,40 @@ public final class BatchEvaluator {
         if (fenced.isPresent()) {
             return Evaluation.failed(fenced.get());
         }
-        if (!batch.deadline().isAfter(writeAt)) {
-            return Evaluation.failed(new BatchReply.DeadlineExceeded(writeAt));
+        if (!batch.deadline().isAfter(writeAt.max(now))) {
+            return Evaluation.failed(new BatchReply.DeadlineExceeded(writeAt.max(now)));
         }
+        Timestamp own = batch.view().commitAt();
+        if (batch.view().isFixed() && writeAt.isAfter(own)) {
+            return Evaluation.failed(new BatchReply.RefreshFailed(
+                    batch.requests().getLast().span().start(), writeAt));
+        }
+        Timestamp refreshTo = own.isZero() ? Timestamp.MAX : writeAt;
         boolean readsAtWrite = batch.readAt().isZero();
         Pass pass = readsAtWrite
-                ? new Pass(engine, writeAt, writeAt, Timestamp.MAX)
-                : new Pass(engine, batch.readAt(), batch.uncertainTo(), Timestamp.MAX);
-        Optional<BatchReply> failure = run(batch, batch.requests(), pass);
-        List<Intent> met = conflicts(batch, pass, Timestamp.MAX, Timestamp.MAX);
+                ? new Pass(engine, writeAt, writeAt, refreshTo)
+                : new Pass(engine, batch.readAt(), batch.uncertainTo(), refreshTo);
+        Optional<BatchReply> failure =
+                run(batch, batch.requests(), pass).or(() -> staleRead(batch, uncommitted, writeAt));
+        List<Intent> met = conflicts(batch, pass, Timestamp.MAX, refreshTo);
         if (!met.isEmpty()) {
             return Evaluation.blocked(met);
         }
-        note(pass, readsAtWrite ? writeAt : batch.readAt(), writeAt);
+        note(batch, pass, readsAtWrite ? writeAt : batch.readAt(), writeAt);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
         }
         BatchReply.Ok reply = new BatchReply.Ok(pass.responses(), writeAt);
         var effect = pass.effect(writeAt);
+        batch.meta()
+                .ifPresent(txn ->
+                        replicatedLocks.release(txn.id(), TenantKeys.span(batch.tenant()), effect));
         records.note(batch.txn(), reply, effect);
         return new Evaluation(reply, Optional.of(effect.build()), writeAt);
     }
 
     /** One range's part of a commit over ranges: refreshes, intents, and perhaps the record. */
-    private Evaluation stage(BatchRequest batch, Timestamp now) {
+    private Evaluation stage(BatchRequest batch, UncommittedWrites uncommitted, Timestamp now) {
         TxnMeta txn = batch.meta().orElseThrow();
         Timestamp stagedAt = batch.readAt();
         Optional<BatchReply.Ok> onePhase = records.find(batch.txn());
@@ -320,12 +358,12 @@ public final class BatchEvaluator {
             Optional<Intent> own = ownIntent(txn, key);
             isRepeated &= own.isPresent() && !stagedAt.isAfter(own.get().at());
             // Nobody has read above an intent, so it can move up whatever the cache says.
-            at = at.max(own.map(Intent::at).orElseGet(() -> lowestWriteTime(Span.of(key))));
+            at = at.max(own.map(Intent::at).orElseGet(() -> lowestWriteTime(batch, Span.of(key))));
         }
         BatchReply.Ok reply = new BatchReply.Ok(responses, at);
         return isRepeated
                 ? Evaluation.of(reply, WriteBatch.EMPTY)
-                : lay(batch, rows, reply, effect, now);
+                : lay(batch, rows, reply, effect, uncommitted, now);
     }
 
     private Evaluation lay(
@@ -333,6 +371,7 @@ public final class BatchEvaluator {
             List<KvRequest> rows,
             BatchReply.Ok reply,
             WriteBatch.Builder effect,
+            UncommittedWrites uncommitted,
             Timestamp now) {
         TxnMeta txn = batch.meta().orElseThrow();
         Timestamp at = reply.at();
@@ -346,7 +385,8 @@ public final class BatchEvaluator {
             return Evaluation.failed(new BatchReply.DeadlineExceeded(at.max(now)));
         }
         Pass pass = new Pass(engine, at, at, at);
-        Optional<BatchReply> failure = run(batch, rows, pass);
+        Optional<BatchReply> failure =
+                run(batch, rows, pass).or(() -> staleRead(batch, uncommitted, at));
         List<Intent> met = conflicts(batch, pass, at, at);
         if (!met.isEmpty()) {
             return Evaluation.blocked(met);
@@ -354,7 +394,7 @@ public final class BatchEvaluator {
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
         }
-        note(pass, at, at);
+        note(batch, pass, at, at);
         pass.written().forEach((key, value) -> {
             Optional<Intent> own = ownIntent(txn, key);
             // An intent of this round stays: the transaction may have committed with it.
@@ -390,19 +430,39 @@ public final class BatchEvaluator {
         return met;
     }
 
-    /** Above the clock, the reads served on the keys, and their newest versions. */
+    /** A refresh does not wait for an uncommitted write below its time, but fails. */
+    private static Optional<BatchReply> staleRead(
+            BatchRequest batch, UncommittedWrites uncommitted, Timestamp at) {
+        for (KvRequest request : batch.requests()) {
+            if (request instanceof KvRequest.Refresh(Span span, Timestamp since)
+                    && at.isAfter(since)) {
+                Optional<Key> written = uncommitted.first(span, at);
+                if (written.isPresent()) {
+                    return written.map(BatchReply.RefreshFailed::uncommitted);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The transaction's own time or else the clock's, pushed above the reads served on the keys and
+     * above their newest versions.
+     */
     private Timestamp writeTime(BatchRequest batch, Timestamp now) {
-        Timestamp at = now;
+        Timestamp own = batch.view().commitAt();
+        Timestamp at = own.isZero() ? now : own.max(records.oldestWrite(now));
         for (KvRequest request : batch.requests()) {
             if (!request.isRead()) {
-                at = at.max(lowestWriteTime(request.span()));
+                at = at.max(lowestWriteTime(batch, request.span()));
             }
         }
         return at;
     }
 
-    private Timestamp lowestWriteTime(Span row) {
-        Timestamp at = cache.highest(row).next();
+    private Timestamp lowestWriteTime(BatchRequest batch, Span row) {
+        Timestamp at = cache.lowestWrite(row, batch.view().reader())
+                .max(garbage.threshold().next());
         Optional<Timestamp> newest = engine.newestTimestamp(row.start());
         return newest.isPresent() ? at.max(newest.get().next()) : at;
     }
@@ -425,8 +485,9 @@ public final class BatchEvaluator {
     }
 
     /** Keeps later writes above what this batch has seen. */
-    private void note(Pass pass, Timestamp readAt, Timestamp checkedAt) {
-        pass.seen().forEach(span -> cache.add(span, readAt));
-        pass.checked().forEach(span -> cache.add(span, checkedAt));
+    private void note(BatchRequest batch, Pass pass, Timestamp readAt, Timestamp checkedAt) {
+        Optional<TxnId> reader = batch.view().reader();
+        pass.seen().forEach(span -> cache.add(span, readAt, reader));
+        pass.checked().forEach(span -> cache.add(span, checkedAt, reader));
     }
 }

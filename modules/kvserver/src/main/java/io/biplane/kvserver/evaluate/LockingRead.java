@@ -9,7 +9,9 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Locking;
+import io.biplane.kvserver.lock.HeldLock;
 import io.biplane.storage.engine.Engine;
+import io.biplane.storage.engine.WriteBatch;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +21,8 @@ import java.util.Optional;
 
 /**
  * One evaluation of a batch that locks the rows it returns. It takes the locks in order before it
- * looks for newer versions, so that a repeated read finds those rows unchanged.
+ * looks for newer versions, so that a repeated read finds those rows unchanged. A batch that locks
+ * keys for its writes reads nothing, and locks absent keys too.
  */
 @NullMarked
 public final class LockingRead {
@@ -28,7 +31,7 @@ public final class LockingRead {
         /** Whether the batch may lock the key now. */
         boolean isFree(Key key);
 
-        void take(Key key);
+        void take(HeldLock lock);
     }
 
     private final Engine engine;
@@ -39,9 +42,20 @@ public final class LockingRead {
     private final Timestamp at;
     private final boolean skips;
     private final Pass pass;
+    private final TimestampCache cache;
+    private final boolean isForWrite;
     private final List<Key> found = new ArrayList<>();
+    private final List<HeldLock> taken = new ArrayList<>();
 
-    LockingRead(Engine engine, Intents intents, BatchRequest batch, Locks locks, Timestamp now) {
+    LockingRead(
+            Engine engine,
+            Intents intents,
+            TimestampCache cache,
+            BatchRequest batch,
+            Locks locks,
+            Timestamp now) {
+        this.cache = cache;
+        this.isForWrite = batch.locking().strength().isForWrite();
         this.engine = engine;
         this.intents = intents;
         this.batch = batch;
@@ -53,7 +67,7 @@ public final class LockingRead {
     }
 
     /** A lock that is not free gives {@link BatchReply.LockNotAvailable}, whatever the policy. */
-    Evaluation evaluate(TimestampCache cache) {
+    Evaluation evaluate(UncommittedWrites uncommitted, ReplicatedLocks replicated) {
         List<KvResponse> responses = new ArrayList<>();
         for (KvRequest request : batch.requests()) {
             responses.add(
@@ -61,12 +75,17 @@ public final class LockingRead {
                             ? scan(scan)
                             : get((KvRequest.Get) request));
         }
-        Optional<Evaluation> stopped = lockRows().or(this::newerRow).or(this::doubt);
+        Optional<Evaluation> stopped = lockRows().or(this::newerRow).or(() -> doubt(uncommitted));
         if (stopped.isPresent()) {
             return stopped.get();
         }
-        pass.seen().forEach(span -> cache.add(span, at));
-        return new Evaluation(new BatchReply.Ok(responses, at), Optional.empty(), at);
+        pass.seen().forEach(span -> cache.add(span, at, batch.view().reader()));
+        WriteBatch.Builder effect = WriteBatch.builder();
+        if (batch.locking().isReplicated()) {
+            taken.forEach(lock -> replicated.put(lock, effect));
+        }
+        // The present moves the writer's clock above every read that its locks have not stopped.
+        return Evaluation.of(new BatchReply.Ok(responses, isForWrite ? now : at), effect.build());
     }
 
     private KvResponse read(KvRequest request) {
@@ -75,6 +94,10 @@ public final class LockingRead {
     }
 
     private KvResponse get(KvRequest.Get get) {
+        if (isForWrite) {
+            found.add(get.key());
+            return new KvResponse.Value(Optional.empty());
+        }
         KvResponse.Value value = (KvResponse.Value) read(get);
         if (value.value().isEmpty() || isSkipped(get.key())) {
             return new KvResponse.Value(Optional.empty());
@@ -125,7 +148,11 @@ public final class LockingRead {
             if (!met.isEmpty()) {
                 return Optional.of(Evaluation.blocked(met));
             }
-            locks.take(key);
+            Timestamp writeAt =
+                    at.max(cache.lowestWrite(Span.of(key), batch.view().reader()));
+            taken.add(new HeldLock(
+                    key, batch.meta().orElseThrow(), batch.locking().strength(), writeAt));
+            locks.take(taken.getLast());
         }
         return Optional.empty();
     }
@@ -133,7 +160,7 @@ public final class LockingRead {
     /** Asks for the present rather than the version's time, so that one refresh is enough. */
     private Optional<Evaluation> newerRow() {
         for (Key key : found) {
-            Timestamp newest = engine.newestTimestamp(key).orElseThrow();
+            Timestamp newest = engine.newestTimestamp(key).orElse(Timestamp.ZERO);
             if (newest.isAfter(at)) {
                 return Optional.of(
                         Evaluation.failed(new BatchReply.WriteTooOld(key, newest.max(now))));
@@ -143,7 +170,7 @@ public final class LockingRead {
     }
 
     /** What a plain read checks too: rows may have been inserted before the transaction began. */
-    private Optional<Evaluation> doubt() {
+    private Optional<Evaluation> doubt(UncommittedWrites uncommitted) {
         boolean isChosenHere = batch.readAt().isZero();
         Timestamp upTo = at.max(batch.uncertainTo());
         for (Span span : pass.seen()) {
@@ -152,12 +179,16 @@ public final class LockingRead {
             if (!met.isEmpty()) {
                 return Optional.of(Evaluation.blocked(met));
             }
+            Optional<Key> written = skips ? Optional.empty() : uncommitted.first(span, at);
+            if (written.isPresent()) {
+                return written.map(Evaluation::locked);
+            }
             Optional<Key> changed =
                     upTo.isAfter(at) ? engine.firstChanged(span, at, upTo) : Optional.empty();
             if (changed.isPresent()) {
-                Timestamp written =
+                Timestamp version =
                         engine.versionAt(changed.get(), upTo).orElseThrow().at();
-                return Optional.of(Evaluation.failed(new BatchReply.Uncertain(written)));
+                return Optional.of(Evaluation.failed(new BatchReply.Uncertain(version)));
             }
         }
         return Optional.empty();

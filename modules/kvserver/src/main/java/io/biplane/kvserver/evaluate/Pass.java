@@ -31,7 +31,7 @@ final class Pass {
     private final Engine engine;
     private final Timestamp readAt;
     private final Timestamp uncertainTo;
-    /** A refresh fails on versions up to here: the read time, or any time if the batch writes. */
+    /** A refresh fails on versions up to here: the batch's time, or any if it writes now. */
     private final Timestamp refreshTo;
 
     /** The batch's own writes; empty for a delete. Later requests of the batch see them. */
@@ -165,6 +165,13 @@ final class Pass {
     }
 
     private Optional<BatchReply> refresh(KvRequest.Refresh refresh) {
+        if (refresh.isMark()) {
+            checked.add(refresh.span());
+            return done(KvResponse.Done.INSTANCE);
+        }
+        if (!refreshTo.isAfter(refresh.since())) {
+            return done(KvResponse.Done.INSTANCE); // the transaction was not pushed
+        }
         Optional<Key> changed = engine.firstChanged(refresh.span(), refresh.since(), refreshTo);
         if (changed.isPresent()) {
             Timestamp at = engine.newestTimestamp(changed.get()).orElse(Timestamp.ZERO);

@@ -95,6 +95,11 @@ public final class ReplayRecords {
         return engine.local(key(txn)).map(ReplayRecords::read);
     }
 
+    /** A record ages from the time of its write, so a write below this would lose it too soon. */
+    Timestamp oldestWrite(Timestamp now) {
+        return Timestamp.of(Math.max(0, now.wallNanos() - keepNanos.getAsLong() / 4));
+    }
+
     /** Adds the record of a batch to its effect, and drops some old ones. */
     void note(TxnId txn, BatchReply.Ok reply, WriteBatch.Builder effect) {
         Key key = key(txn);

@@ -3,6 +3,9 @@ package io.biplane.kvserver.evaluate;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.kv.api.TxnId;
+
+import java.util.Optional;
 
 /**
  * The highest time at which each key of a range was read, never too low, sometimes too high: memory
@@ -38,10 +41,15 @@ public final class TimestampCache {
 
     /** Notes that all keys of the span were read at {@code at}, present or not. */
     public void add(Span span, Timestamp at) {
+        add(span, at, Optional.empty());
+    }
+
+    /** The same for a read that does not push the writes of {@code reader}. */
+    void add(Span span, Timestamp at, Optional<TxnId> reader) {
         if (!at.isAfter(lowWater)) {
             return;
         }
-        newer.raise(span, at);
+        newer.raise(span, new Read(at, reader));
         if (newer.size() >= pageSegments) {
             lowWater = lowWater.max(older.highest());
             older = newer;
@@ -56,7 +64,21 @@ public final class TimestampCache {
 
     /** No key of the span was read above the result. */
     public Timestamp highest(Span span) {
-        return lowWater.max(newer.highestIn(span)).max(older.highestIn(span));
+        return latest(span).at();
+    }
+
+    /** The lowest time at which a transaction may write in the span. */
+    Timestamp lowestWrite(Span span, Optional<TxnId> writer) {
+        Read latest = latest(span);
+        return writer.isPresent() && writer.equals(latest.reader())
+                ? latest.at()
+                : latest.at().next();
+    }
+
+    private Read latest(Span span) {
+        return new Read(lowWater, Optional.empty())
+                .max(newer.highestIn(span))
+                .max(older.highestIn(span));
     }
 
     /** No key was read above the result; travels with a lease transfer. */
@@ -71,9 +93,21 @@ public final class TimestampCache {
         lowWater = mark;
     }
 
+    /** @param reader empty if it is unknown, or if several have read at that time */
+    private record Read(Timestamp at, Optional<TxnId> reader) {
+        static final Read NONE = new Read(Timestamp.ZERO, Optional.empty());
+
+        Read max(Read other) {
+            if (!at.equals(other.at)) {
+                return at.isAfter(other.at) ? this : other;
+            }
+            return reader.equals(other.reader) ? this : new Read(at, Optional.empty());
+        }
+    }
+
     /** Times of disjoint segments of the keyspace. */
     private static final class SegmentPage {
-        private record Segment(Key end, Timestamp at) {}
+        private record Segment(Key end, Read read) {}
 
         private final java.util.TreeMap<Key, Segment> segments = new java.util.TreeMap<>();
         private Timestamp highest = Timestamp.ZERO;
@@ -86,31 +120,31 @@ public final class TimestampCache {
             return highest;
         }
 
-        Timestamp highestIn(Span span) {
-            Timestamp max = Timestamp.ZERO;
+        Read highestIn(Span span) {
+            Read max = Read.NONE;
             var before = segments.lowerEntry(span.start());
             if (before != null && before.getValue().end().compareTo(span.start()) > 0) {
-                max = before.getValue().at();
+                max = before.getValue().read();
             }
             for (Segment segment : segments.subMap(span.start(), span.end()).values()) {
-                max = max.max(segment.at());
+                max = max.max(segment.read());
             }
             return max;
         }
 
-        void raise(Span span, Timestamp at) {
-            highest = highest.max(at);
+        void raise(Span span, Read read) {
+            highest = highest.max(read.at());
             var before = segments.lowerEntry(span.end());
             if (before == null || before.getValue().end().compareTo(span.start()) <= 0) {
-                segments.put(span.start(), new Segment(span.end(), at));
+                segments.put(span.start(), new Segment(span.end(), read));
                 return;
             }
             if (before.getKey().equals(span.start())
                     && before.getValue().end().equals(span.end())) {
                 // A row that is read by its key was mostly read so before.
-                if (at.isAfter(before.getValue().at())) {
-                    segments.put(span.start(), new Segment(span.end(), at));
-                }
+                segments.put(
+                        span.start(),
+                        new Segment(span.end(), read.max(before.getValue().read())));
                 return;
             }
             cut(span.start());
@@ -120,15 +154,16 @@ public final class TimestampCache {
                     segments.subMap(span.start(), span.end()).entrySet());
             for (var entry : inside) {
                 if (covered.compareTo(entry.getKey()) < 0) {
-                    segments.put(covered, new Segment(entry.getKey(), at));
+                    segments.put(covered, new Segment(entry.getKey(), read));
                 }
                 Segment segment = entry.getValue();
                 segments.put(
-                        entry.getKey(), new Segment(segment.end(), segment.at().max(at)));
+                        entry.getKey(),
+                        new Segment(segment.end(), segment.read().max(read)));
                 covered = segment.end();
             }
             if (covered.compareTo(span.end()) < 0) {
-                segments.put(covered, new Segment(span.end(), at));
+                segments.put(covered, new Segment(span.end(), read));
             }
             if (inside.size() > 1) {
                 merge(span);
@@ -140,7 +175,7 @@ public final class TimestampCache {
             var before = segments.lowerEntry(key);
             if (before != null && before.getValue().end().compareTo(key) > 0) {
                 Segment segment = before.getValue();
-                segments.put(before.getKey(), new Segment(key, segment.at()));
+                segments.put(before.getKey(), new Segment(key, segment.read()));
                 segments.put(key, segment);
             }
         }
@@ -158,10 +193,10 @@ public final class TimestampCache {
                 Segment segment = entry.getValue();
                 boolean joins = run != null
                         && run.end().equals(entry.getKey())
-                        && run.at().equals(segment.at());
+                        && run.read().equals(segment.read());
                 if (joins) {
                     segments.remove(entry.getKey());
-                    run = new Segment(segment.end(), run.at());
+                    run = new Segment(segment.end(), run.read());
                     segments.put(start, run);
                 } else {
                     start = entry.getKey();

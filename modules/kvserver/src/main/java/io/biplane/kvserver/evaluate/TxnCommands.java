@@ -24,16 +24,19 @@ import java.util.function.Function;
 final class TxnCommands {
     private final Intents intents;
     private final TxnRecords records;
+    private final ReplicatedLocks locks;
     private final TimestampCache cache;
     private final Function<Timestamp, Optional<BatchReply>> refusal;
 
     TxnCommands(
             Intents intents,
             TxnRecords records,
+            ReplicatedLocks locks,
             TimestampCache cache,
             Function<Timestamp, Optional<BatchReply>> refusal) {
         this.intents = intents;
         this.records = records;
+        this.locks = locks;
         this.cache = cache;
         this.refusal = refusal;
     }
@@ -113,6 +116,7 @@ final class TxnCommands {
 
     /** An intent at another time than the commit's was laid by a late copy of a request. */
     private void resolve(KvRequest.Resolve resolve, WriteBatch.Builder effect) {
+        locks.release(resolve.txn(), resolve.span(), effect);
         for (Intent intent : intents.in(resolve.span())) {
             if (intent.isOf(resolve.txn())) {
                 intents.remove(intent, effect);

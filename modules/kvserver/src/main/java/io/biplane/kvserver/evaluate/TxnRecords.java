@@ -82,7 +82,7 @@ public final class TxnRecords {
                 withId(new ByteWriter(48), txn.id()).raw(txn.anchor().bytes()).toBytes());
     }
 
-    private static ByteWriter withId(ByteWriter out, TxnId id) {
+    static ByteWriter withId(ByteWriter out, TxnId id) {
         return out.i32(id.coordinator()).i64(id.incarnation()).i64(id.sequence());
     }
 

@@ -4,6 +4,7 @@ import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.LockState;
+import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 
@@ -19,11 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The row locks of one range, each with a queue. A request may pass a key when it is compatible
  * with the holders and nobody is ahead of it. The queue is ordered by arrival, except that a holder
- * that upgrades its lock comes first, and then the higher priorities.
+ * that upgrades its lock comes first, and then the higher priorities. A plain reader waits only for
+ * an uncommitted write, and goes before them all.
  *
  * <p>The head of a queue keeps its place until it {@linkplain #leave leaves}, so nobody overtakes
  * it between being woken and being evaluated. Queueing, leaving and releasing take logarithmic
@@ -35,8 +38,15 @@ public final class LockTable {
      *
      * @param batch identifies it. It waits for one key at a time
      * @param txn empty for a writer that holds no locks
+     * @param isReader whether it takes no lock, and only waits until the key has no uncommitted
+     *     write
      */
-    public record Claim(TxnId batch, Optional<TxnMeta> txn, boolean isExclusive) {
+    public record Claim(TxnId batch, Optional<TxnMeta> txn, boolean isExclusive, boolean isReader) {
+        /** Of a request that locks or writes the key. */
+        public Claim(TxnId batch, Optional<TxnMeta> txn, boolean isExclusive) {
+            this(batch, txn, isExclusive, false);
+        }
+
         /** Its transaction's, or the normal one. */
         public int priority() {
             return txn.map(TxnMeta::priority).orElse(TxnMeta.NORMAL);
@@ -57,12 +67,18 @@ public final class LockTable {
         private final TreeSet<Place> queue = new TreeSet<>(ORDER);
         private boolean isExclusive;
 
+        /** The uncommitted write of its exclusive holder. */
+        private Optional<HeldLock> write = Optional.empty();
+
         boolean isHeldBy(Claim claim) {
             return claim.txn().isPresent()
                     && holders.containsKey(claim.txn().get().id());
         }
 
         boolean isCompatible(Claim claim) {
+            if (claim.isReader()) {
+                return write.isEmpty();
+            }
             return holders.size() == (isHeldBy(claim) ? 1 : 0)
                     || (!isExclusive && !claim.isExclusive());
         }
@@ -100,11 +116,47 @@ public final class LockTable {
     /** Locks a key that {@linkplain #admits admits} the request, for its transaction. */
     public void acquire(Claim claim, Key key, long nowNanos) {
         Invariant.check(admits(claim, key), "a lock is acquired out of turn");
+        grant(claim, key, nowNanos);
+    }
+
+    private void grant(Claim claim, Key key, long nowNanos) {
         TxnMeta txn = claim.txn().orElseThrow();
         Lock lock = locks.computeIfAbsent(key, first -> new Lock());
         lock.isExclusive = claim.isExclusive() || (lock.isExclusive && lock.isHeldBy(claim));
         lock.holders.putIfAbsent(txn.id(), new Holder(txn, nowNanos));
         hold(txn, key);
+    }
+
+    /** The holder of a key has written it. The time of its first write counts. */
+    public void markWritten(HeldLock write) {
+        Lock lock = lockAt(write.key());
+        lock.write = lock.write.or(() -> Optional.of(write));
+    }
+
+    /** Adds a replicated lock, in place of any that conflict with it. */
+    public void restore(HeldLock stored, long nowNanos) {
+        TxnMeta txn = stored.txn();
+        Claim claim =
+                new Claim(txn.id(), Optional.of(txn), stored.strength() != Locking.Strength.SHARED);
+        Lock known = locks.get(stored.key());
+        if (known != null && !known.isCompatible(claim)) {
+            blockers(claim, stored.key(), Long.MAX_VALUE)
+                    .forEach(other -> release(other.id(), Span.of(stored.key())));
+        }
+        grant(claim, stored.key(), nowNanos);
+        if (stored.strength() == Locking.Strength.WRITE) {
+            markWritten(stored);
+        }
+    }
+
+    /** The first key in a span whose uncommitted write passes a test. */
+    public Optional<Key> firstWrite(Span span, Predicate<HeldLock> test) {
+        for (Lock lock : locks.subMap(span.start(), span.end()).values()) {
+            if (lock.write.filter(test).isPresent()) {
+                return lock.write.map(HeldLock::key);
+            }
+        }
+        return Optional.empty();
     }
 
     private void hold(TxnMeta txn, Key key) {
@@ -119,7 +171,8 @@ public final class LockTable {
         if (before == null || !before.key().equals(key)) {
             leave(claim.batch());
             Lock lock = locks.computeIfAbsent(key, first -> new Lock());
-            int rank = lock.isHeldBy(claim) ? Integer.MAX_VALUE : claim.priority();
+            int rank =
+                    claim.isReader() || lock.isHeldBy(claim) ? Integer.MAX_VALUE : claim.priority();
             Place place = new Place(claim, key, rank, arrivals++, nowNanos);
             lock.queue.add(place);
             index(place);
@@ -162,6 +215,7 @@ public final class LockTable {
     public void release(TxnId txn, Span span) {
         for (Key key : unhold(txn, span)) {
             lockAt(key).holders.remove(txn);
+            lockAt(key).write = Optional.empty();
             settle(key);
         }
     }

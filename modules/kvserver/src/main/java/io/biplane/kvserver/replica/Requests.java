@@ -176,6 +176,7 @@ final class Requests {
     void leaseStarted(Lease lease) {
         // Reads served while the lease was on its way, by the holder of the one before, count too.
         evaluator.leaseStarted(lease.start().max(evaluator.readSummary()));
+        waits.leaseStarted();
     }
 
     Timestamp readSummary() {

@@ -11,6 +11,7 @@ import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.TxnView;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.ReplicaStage;
@@ -19,7 +20,10 @@ import io.biplane.kvserver.evaluate.Evaluation;
 import io.biplane.kvserver.evaluate.Intent;
 import io.biplane.kvserver.evaluate.Intents;
 import io.biplane.kvserver.evaluate.LockingRead;
+import io.biplane.kvserver.evaluate.ReplicatedLocks;
+import io.biplane.kvserver.evaluate.UncommittedWrites;
 import io.biplane.kvserver.lock.Dependents;
+import io.biplane.kvserver.lock.HeldLock;
 import io.biplane.kvserver.lock.LockTable;
 import io.biplane.settings.kv.Nanos;
 
@@ -86,6 +90,9 @@ final class Waits {
         private long dueNanos = Long.MAX_VALUE;
         private final List<Turn> turns = new ArrayList<>();
 
+        /** When its batch first had to wait in this range. */
+        private Timestamp firstAt = Timestamp.MAX;
+
         Waiter(TxnId batch, Key key, long sinceNanos) {
             this.batch = batch;
             this.key = key;
@@ -110,6 +117,9 @@ final class Waits {
 
     private LockTable table = new LockTable();
 
+    /** Whether the table has the replicated locks. */
+    private boolean isLoaded;
+
     Waits(ReplicaContext context, BiConsumer<Replica.Execute, BatchReply> answer) {
         this.context = context;
         this.answer = answer;
@@ -133,13 +143,60 @@ final class Waits {
     }
 
     private static LockTable.Claim claim(BatchRequest batch) {
+        boolean isReader = !batch.isLockingRead() && !batch.writes();
         return new LockTable.Claim(
-                batch.txn(), batch.meta(), batch.locking().strength() != Locking.Strength.SHARED);
+                batch.txn(),
+                batch.meta(),
+                !isReader && batch.locking().strength() != Locking.Strength.SHARED,
+                isReader);
+    }
+
+    /** A lease begins, which may follow leases under which replicated locks were taken. */
+    void leaseStarted() {
+        isLoaded = false;
+    }
+
+    private void loadReplicatedLocks() {
+        isLoaded = true;
+        for (HeldLock stored : new ReplicatedLocks(context.engine(), context.range()).all()) {
+            if (table.size() == 0) {
+                pushes.restartSweeps();
+            }
+            table.restore(stored, context.nowNanos());
+        }
+    }
+
+    /**
+     * The writes that a batch may not read past. It pushes the others through the timestamp cache.
+     * A read of the present gets a later time after each wait, so it passes the writes above its
+     * first time; otherwise a scan beside writers would never end.
+     */
+    private UncommittedWrites uncommitted(BatchRequest batch) {
+        int priority = batch.view().readPriority();
+        if (table.size() == 0 || batch.isHistorical() || priority == TxnView.NEVER_WAITS) {
+            return UncommittedWrites.NONE;
+        }
+        Waiter known = waiters.get(batch.txn());
+        Timestamp limit = known != null && batch.readAt().isZero() && !batch.writes()
+                ? known.firstAt
+                : Timestamp.MAX;
+        // No priority helps a refresh.
+        boolean validates = !batch.requests().getFirst().returnsRows();
+        return (span, upTo) -> table.firstWrite(
+                span,
+                write -> !write.at().isAfter(upTo)
+                        && !write.at().isAfter(limit)
+                        && (validates || write.txn().priority() >= priority)
+                        && !batch.meta().equals(Optional.of(write.txn())));
     }
 
     /** Evaluates a batch, unless a lock is in its way. */
     Evaluation evaluate(
             BatchEvaluator evaluator, BatchRequest batch, RangeDescriptor range, Timestamp now) {
+        // A historical read may be a follower's, and meets no lock.
+        if (!isLoaded && !batch.isHistorical()) {
+            loadReplicatedLocks();
+        }
         if (batch.requests().get(0) instanceof KvRequest.OfLocks request) {
             // It reads no row and has no latch, so it does not count as a read at this time.
             BatchReply reply = new BatchReply.Ok(List.of(respond(request, range.span())), now);
@@ -148,10 +205,8 @@ final class Waits {
         if (batch.isLockingRead()) {
             return lock(evaluator, batch, now);
         }
-        Evaluation evaluation = evaluator.evaluate(batch, range, now);
-        // A write that fails, or has taken effect before, need not wait.
-        if (table.size() > 0
-                && (evaluation.effect().isPresent() || !evaluation.blockedBy().isEmpty())) {
+        Evaluation evaluation = evaluator.evaluate(batch, range, uncommitted(batch), now);
+        if (table.size() > 0 && dependsOnHolders(evaluation)) {
             LockTable.Claim claim = claim(batch);
             for (Key key : batch.writtenKeys()) {
                 if (!table.admits(claim, key)) {
@@ -160,6 +215,16 @@ final class Waits {
             }
         }
         return evaluation;
+    }
+
+    /** A write need not wait if it has taken effect before, or fails whatever the holders do. */
+    private boolean dependsOnHolders(Evaluation evaluation) {
+        return evaluation.effect().isPresent()
+                || !evaluation.blockedBy().isEmpty()
+                || (evaluation.reply() instanceof BatchReply.RefreshFailed stale
+                        && stale.isUncommitted())
+                || (evaluation.reply() instanceof BatchReply.ConditionFailed(Key key, var _)
+                        && table.firstWrite(Span.of(key), _ -> true).isPresent());
     }
 
     private KvResponse respond(KvRequest.OfLocks request, Span range) {
@@ -191,11 +256,14 @@ final class Waits {
             }
 
             @Override
-            public void take(Key key) {
-                table.acquire(claim, key, context.nowNanos());
+            public void take(HeldLock lock) {
+                table.acquire(claim, lock.key(), context.nowNanos());
+                if (lock.strength() == Locking.Strength.WRITE) {
+                    table.markWritten(lock);
+                }
             }
         };
-        return evaluator.lock(batch, locks, now);
+        return evaluator.lock(batch, locks, uncommitted(batch), now);
     }
 
     /**
@@ -242,6 +310,7 @@ final class Waits {
     private boolean isOvertaken(BatchRequest batch, Key key) {
         Waiter known = waiters.get(batch.txn());
         return known != null
+                && batch.writes()
                 && batch.meta().isEmpty()
                 && known.met.isEmpty()
                 && key.compareTo(known.key) < 0;
@@ -275,6 +344,7 @@ final class Waits {
             return known;
         }
         Waiter waiter = new Waiter(batch.txn(), key, context.nowNanos());
+        waiter.firstAt = known == null ? context.node().views().clock().peek() : known.firstAt;
         if (known != null) {
             waiter.turns.addAll(turnsBefore(key, known, batch));
         }
@@ -398,7 +468,8 @@ final class Waits {
     }
 
     /**
-     * The lease has gone, and the locks with it. Returns the parked batches in order of arrival.
+     * The lease has gone, and the unreplicated locks with it. Returns the parked batches in order
+     * of arrival.
      */
     List<Replica.Execute> takeAll() {
         List<Replica.Execute> all = new ArrayList<>();
@@ -406,6 +477,7 @@ final class Waits {
         waiters.clear();
         byDue.clear();
         table = new LockTable();
+        isLoaded = false;
         return all;
     }
 

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 @NullMarked
 final class ForeignKeyLink {
     private static final RowLock FOR_SHARE =
-            new RowLock(RowLock.Strength.SHARED, RowLock.Wait.BLOCK);
+            new RowLock(RowLock.Strength.REFERENCED, RowLock.Wait.BLOCK);
 
     /**
      * A parent row has lost a referenced value.

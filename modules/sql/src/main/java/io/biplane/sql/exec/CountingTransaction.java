@@ -74,6 +74,18 @@ public final class CountingTransaction implements KvTransaction {
         return counted(() -> inner.holdReads(spans));
     }
 
+    @Override
+    public Promise<Unit> lockWrites() {
+        return cancellation
+                .orCancelled(inner.lockWrites())
+                .recover(SqlError.class, this::stopWaiting);
+    }
+
+    @Override
+    public void setRules(TxnRules rules) {
+        inner.setRules(rules);
+    }
+
     /** A cancelled statement gives up its places in the queues. */
     private <T> Promise<T> stopWaiting(SqlError error) {
         if (cancellation.reason().isPresent()) {

@@ -67,13 +67,24 @@ public interface KvTransaction {
     }
 
     /**
-     * Has the commit validate these spans, which the current snapshot has read, even after
-     * {@link #newSnapshot}. Fails with 40001 if one has changed already, so that the statement can
-     * run again with its locks.
+     * Keeps true that these spans, which the current snapshot has read, have no row that references
+     * one which this transaction has removed, even after {@link #newSnapshot}. Fails with 40001 if
+     * one has changed already, so that the statement can run again with its locks.
      */
     default Promise<Unit> holdReads(List<Span> spans) {
         return Promise.done();
     }
+
+    /**
+     * Locks the keys that were written since the last savepoint was made, whether or not they
+     * exist. Fails like {@link #get(List, RowLock)}.
+     */
+    default Promise<Unit> lockWrites() {
+        return Promise.done();
+    }
+
+    /** They hold from the next call on. Until then {@link TxnRules#INTERNAL} do. */
+    default void setRules(TxnRules rules) {}
 
     /** Has no effect after the first lock. */
     default void setPriority(TxnPriority priority) {}
@@ -150,8 +161,8 @@ public interface KvTransaction {
     default void readsBy(Key key, long version) {}
 
     /**
-     * The time of this transaction's reads, which does not move from now on: a read that would have
-     * to move it fails with 40001. Writes commit above it.
+     * The time at which this transaction commits, which does not move from now on: a read or a push
+     * that would have to move it fails with 40001.
      */
     default Timestamp fixReadTime() {
         throw SqlError.unsupported("a timestamp without a cluster", "Connect to a node.", 0)

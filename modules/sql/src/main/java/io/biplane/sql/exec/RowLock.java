@@ -11,7 +11,9 @@ public record RowLock(Strength strength, Wait policy) {
     /** Only shared locks are compatible with each other. */
     public enum Strength {
         SHARED,
-        EXCLUSIVE
+        EXCLUSIVE,
+        /** Shared, for the check of a foreign key. */
+        REFERENCED
     }
 
     /** What happens at a row that another transaction has locked. */

@@ -155,15 +155,16 @@ final class QueryRunner {
             checkMayRun(compiled, request.statement(), open.isReadOnly());
             transaction.uses(plan.tables(), server.catalogCache().cached());
             KvTransaction kv = new CountingTransaction(
-                    attempt == 0
-                            ? transaction.nextStatement(variables.lockTimeoutNanos())
-                            : open.kv(),
+                    attempt == 0 ? transaction.nextStatement(variables) : open.kv(),
                     bounds.resources(run.work()));
             guard(transaction.toGuard(plan), kv);
             server.catalogStore().readBy(kv, plan.tables());
             KvSavepoint start = kv.savepoint();
             Promise<StatementResult> result = execute(
                             run, compiled, transaction.changedCatalog(), kv, false)
+                    .flatMap(outcome -> plan.isWrite()
+                            ? kv.lockWrites().map(_ -> outcome)
+                            : Promise.ready(outcome))
                     .map(outcome -> {
                         if (compiled.skipsLocked()) {
                             start.forgetReads();
@@ -364,9 +365,10 @@ final class QueryRunner {
         KvTransaction kv = new CountingTransaction(
                 attempt.locking().orElseGet(() -> connection.begin(attempt.options(!mayLock))),
                 bounds.resources(run.work()));
+        kv.setRules(variables.rules(view.settings().defaultIsolation(), true, false));
+        kv.setPriority(variables.priority());
+        kv.setLockTimeout(variables.lockTimeoutNanos());
         if (mayLock) {
-            kv.setPriority(variables.priority());
-            kv.setLockTimeout(variables.lockTimeoutNanos());
             transaction.runsImplicit(kv);
         }
         if (plan.isWrite() && plan.tables().size() > 1) {

@@ -170,7 +170,7 @@ final class SchemaRunner {
             });
         }
         KvTransaction kv = new CountingTransaction(
-                transaction.nextStatement(variables.lockTimeoutNanos()), bounds.resources(work));
+                transaction.nextStatement(variables), bounds.resources(work));
         return authorized(statements(), statement, kv)
                 .flatMap(buffered -> buffered.outcome() instanceof TableChanges.Pending pending
                         ? changer(pending, Optional.of(kv)).run().map(done -> buffered)

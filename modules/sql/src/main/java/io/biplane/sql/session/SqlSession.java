@@ -108,6 +108,9 @@ public final class SqlSession {
         this.settings = new SettingStatements(variables, transaction, server.environment());
         this.view = new SessionContext(server, variables, settings, prepared);
         variables.release(view.release());
+        if (server.environment().release().isAtLeast(ClusterVersion.BUFFERED_WRITES)) {
+            variables.setDefault(new Name(SessionVariables.BUFFERED_WRITES, 0), "on");
+        }
         if (server.environment().readerTime().isPresent()) {
             variables.forbidWrites();
         }

@@ -405,7 +405,7 @@ final class StatementRunner {
         boolean hasChangedCatalog = transaction.hasChangedCatalog();
         boolean hasReplaced = transaction.hasReplaced();
         List<QualifiedName> names = transaction.possiblyReusedNames();
-        KvTransaction kv = transaction.nextStatement(variables.lockTimeoutNanos());
+        KvTransaction kv = transaction.nextStatement(variables);
         transaction.commitBegins();
         if (names.isEmpty()) {
             return commit(kv, hasChangedCatalog, hasReplaced, work);

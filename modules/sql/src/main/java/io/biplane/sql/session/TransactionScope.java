@@ -16,6 +16,7 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.plan.PhysicalPlan;
+import io.biplane.sql.variable.SessionVariables;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -113,6 +114,13 @@ final class TransactionScope {
                 }
             }
             return true;
+        }
+
+        /** A row must not be older than its table. */
+        boolean wereAllThereAtFirst() {
+            return used.values().stream()
+                    .allMatch(table ->
+                            atFirst.flatMap(all -> all.table(table.id())).isPresent());
         }
 
         /**
@@ -279,10 +287,13 @@ final class TransactionScope {
      * Precedes each statement and the commit. Under READ COMMITTED it begins a new snapshot, unless
      * the transaction has changed the catalog: a schema change depends on all that it has read.
      */
-    KvTransaction nextStatement(long lockTimeoutNanos) {
+    KvTransaction nextStatement(SessionVariables variables) {
         KvTransaction kv = open.orElseThrow().kv();
-        kv.setLockTimeout(lockTimeoutNanos);
-        if (isolation == Isolation.READ_COMMITTED && changedCatalog().isEmpty()) {
+        Isolation level = changedCatalog().isEmpty() ? isolation : Isolation.SERIALIZABLE;
+        kv.setLockTimeout(variables.lockTimeoutNanos());
+        kv.setRules(variables.rules(
+                level, false, changed.isEmpty() && knownTables.wereAllThereAtFirst()));
+        if (level == Isolation.READ_COMMITTED) {
             kv.newSnapshot();
         }
         return kv;

@@ -7,6 +7,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.TxnPriority;
+import io.biplane.sql.exec.TxnRules;
 import io.biplane.sql.pgcatalog.SessionFacts;
 import io.biplane.sql.plan.Distribution;
 import io.biplane.sql.types.style.TextSettings;
@@ -61,6 +62,9 @@ public final class SessionVariables {
     public static final String ROLE = "role";
 
     public static final String NO_ROLE = "none";
+
+    /** Whether readers pass the writes of an explicit SERIALIZABLE transaction. */
+    public static final String BUFFERED_WRITES = "kv_transaction_buffered_writes_enabled";
 
     /** The name of the current database. */
     public static final String DATABASE = "database";
@@ -137,6 +141,9 @@ public final class SessionVariables {
                 "distsql|auto|WORD|off,auto,on,always",
                 "distsql_workmem|64 MiB|SIZE",
                 "enable_multiple_modifications_of_table|off|BOOLEAN",
+                "enable_durable_locking_for_serializable|off|BOOLEAN",
+                "enable_implicit_fk_locking_for_serializable|off|BOOLEAN",
+                "enable_shared_locking_for_serializable|off|BOOLEAN",
                 "escape_string_warning|on|BOOLEAN",
                 "extra_float_digits|1|NUMBER",
                 "idle_in_session_timeout|0|DURATION",
@@ -145,6 +152,7 @@ public final class SessionVariables {
                 "integer_datetimes|on|READ_ONLY",
                 "intervalstyle|postgres|WORD|postgres,postgres_verbose,sql_standard,iso_8601",
                 "is_superuser|on|READ_ONLY",
+                "kv_transaction_buffered_writes_enabled|off|BOOLEAN",
                 "locality||READ_ONLY",
                 "lock_timeout|0|DURATION",
                 "max_identifier_length|63|READ_ONLY",
@@ -291,6 +299,26 @@ public final class SessionVariables {
     /** The priority of transactions that name none. */
     public TxnPriority priority() {
         return used.priority();
+    }
+
+    /**
+     * The rules of a transaction. A statement of its own holds no lock after it, and runs again in
+     * the server, so it needs neither replicated locks nor its own timestamp.
+     *
+     * @param mayCommitInPast false if its writes must lie above what it has learnt of the catalog
+     */
+    public TxnRules rules(Isolation level, boolean isImplicit, boolean mayCommitInPast) {
+        if (level == Isolation.READ_COMMITTED) {
+            return new TxnRules(true, true, true, !isImplicit, false, false);
+        }
+        boolean locksShared = isOn("enable_shared_locking_for_serializable");
+        return new TxnRules(
+                false,
+                locksShared,
+                locksShared && isOn("enable_implicit_fk_locking_for_serializable"),
+                !isImplicit && isOn("enable_durable_locking_for_serializable"),
+                isImplicit || isOn(BUFFERED_WRITES),
+                !isImplicit && mayCommitInPast);
     }
 
     /** What variable {@code distsql} says. Source: CockroachDB, "SET (session setting)". */

@@ -70,11 +70,8 @@ final class UnusedVariables {
     /** These would change results or locking, and take only their initial value. */
     static final SortedMap<String, Variable> FIXED = Variable.parse("""
             disallow_full_table_scans|off|BOOLEAN
-            enable_durable_locking_for_serializable|off|BOOLEAN
-            enable_implicit_fk_locking_for_serializable|off|BOOLEAN
             enable_implicit_select_for_update|on|BOOLEAN
             enable_implicit_transaction_for_batch_statements|on|BOOLEAN
-            enable_shared_locking_for_serializable|off|BOOLEAN
             enforce_home_region|off|BOOLEAN
             expect_and_ignore_not_visible_columns_in_copy|off|BOOLEAN
             force_savepoint_restart|off|BOOLEAN

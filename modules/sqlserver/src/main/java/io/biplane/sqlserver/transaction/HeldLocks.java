@@ -10,11 +10,14 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
+import io.biplane.kv.api.TxnView;
+import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.TxnPriority;
+import io.biplane.sql.exec.TxnRules;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -22,11 +25,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * The row locks of one attempt of a transaction. The transaction gets its identity with the first
- * lock, so one that only reads or writes blindly has none, and sends no heartbeat.
+ * The locks of one attempt of a transaction, and what its batches say about it. The transaction
+ * gets its identity with the first lock, so one that takes none sends no heartbeat.
  */
 @NullMarked
 final class HeldLocks {
@@ -38,14 +43,38 @@ final class HeldLocks {
     /** The time at which this attempt first read each key that it has locked. */
     private final TreeMap<Key, Timestamp> readAt = new TreeMap<>();
 
+    /** The keys of {@link #readAt} whose locks are exclusive. */
+    private final Set<Key> exclusive = new TreeSet<>();
+
+    /** The keys that it has locked for its writes. */
+    private final Set<Key> written = new TreeSet<>();
+
+    /** The plain reads of a holder of locks that have no reply. */
+    private final Set<TxnId> reading = new TreeSet<>();
+
     /** The locking reads without a reply, by batch. */
     private final Map<TxnId, Promise<BatchReply>> outstanding = new TreeMap<>();
 
     private Optional<TxnMeta> meta = Optional.empty();
     private TxnPriority priority = TxnPriority.NORMAL;
+    private TxnRules rules = TxnRules.INTERNAL;
+
+    /** Marks its reads in the timestamp cache; see {@link TxnView#reader}. */
+    private Optional<TxnId> reader = Optional.empty();
+
+    /** Nobody has read a key of {@link #written} above this time and before its lock. */
+    private Timestamp writtenAt = Timestamp.ZERO;
+
     private long timeoutNanos;
     private long keyBytes;
+    private long writtenKeyBytes;
     private boolean isAborted;
+
+    /**
+     * Whether it checks a foreign key without a lock. Its priority must not let it read past the
+     * removal of the row, because a READ COMMITTED remover would not notice.
+     */
+    private boolean hasUnlockedReferences;
 
     /** Whether the locks are released, or have passed to the commit or to another attempt. */
     private boolean isOver;
@@ -58,6 +87,51 @@ final class HeldLocks {
         priority = wanted;
     }
 
+    void setRules(TxnRules next) {
+        rules = next;
+        if (rules.keepsTimestamp()) {
+            markReads();
+        }
+    }
+
+    TxnRules rules() {
+        return rules;
+    }
+
+    /** From here on, its reads do not push its own writes. */
+    void markReads() {
+        reader = reader.or(() -> Optional.of(port.setup().ids().nextTxn()));
+    }
+
+    boolean marksReads() {
+        return reader.isPresent();
+    }
+
+    /**
+     * Whether a read of another node, which knows nothing of the transaction, waits as one of its
+     * own would. That of a holder of locks could be part of a deadlock that nobody finds.
+     */
+    boolean readsLikeAnybody() {
+        return meta.isEmpty() && !rules.isReadCommitted() && priority == TxnPriority.NORMAL;
+    }
+
+    private int rank() {
+        return switch (priority) {
+            case LOW -> TxnMeta.LOW;
+            case NORMAL -> TxnMeta.NORMAL;
+            case HIGH -> TxnMeta.HIGH;
+        };
+    }
+
+    private TxnView readView() {
+        int rank = hasUnlockedReferences ? TxnMeta.LOW : rank();
+        return new TxnView(
+                reader,
+                rules.isReadCommitted() ? TxnView.NEVER_WAITS : rank,
+                Timestamp.ZERO,
+                false);
+    }
+
     void setTimeout(long nanos) {
         timeoutNanos = nanos;
     }
@@ -68,13 +142,14 @@ final class HeldLocks {
 
     /** Sends gets or scans that lock their rows. */
     Promise<BatchReply> read(
-            List<KvRequest> requests, RowLock lock, Timestamp at, Timestamp uncertainTo) {
+            List<KvRequest> requests, Locking locking, Timestamp at, Timestamp uncertainTo) {
         if (isOver) {
             return Promise.failed(CANCELLED);
         }
         BatchRequest batch = port.batch(requests, at, uncertainTo)
                 .withMeta(identity(requests.get(0)))
-                .withLocking(locking(lock));
+                .withLocking(locking)
+                .withView(readView());
         Promise<BatchReply> awaited = Promise.pending();
         outstanding.put(batch.txn(), awaited);
         port.send(batch).onComplete(outcome -> {
@@ -86,13 +161,19 @@ final class HeldLocks {
     }
 
     /**
-     * Sends a plain read. It carries the identity, because its wait for an intent can be part of a
+     * Sends a plain read. It carries the identity, because its wait for a write can be part of a
      * deadlock.
      */
-    Promise<BatchReply> send(BatchRequest read) {
-        return meta.isEmpty() || isOver
-                ? port.send(read)
-                : port.send(read.withMeta(meta.get())).then(this::noteAbort);
+    Promise<BatchReply> send(BatchRequest plain) {
+        BatchRequest read = plain.isHistorical() ? plain : plain.withView(readView());
+        if (meta.isEmpty() || isOver) {
+            return port.send(read);
+        }
+        reading.add(read.txn());
+        return port.send(read.withMeta(meta.get())).then(reply -> {
+            reading.remove(read.txn());
+            noteAbort(reply);
+        });
     }
 
     private void noteAbort(BatchReply reply) {
@@ -101,36 +182,92 @@ final class HeldLocks {
 
     private TxnMeta identity(KvRequest first) {
         if (meta.isEmpty()) {
-            int rank = switch (priority) {
-                case LOW -> TxnMeta.LOW;
-                case NORMAL -> TxnMeta.NORMAL;
-                case HIGH -> TxnMeta.HIGH;
-            };
             meta = Optional.of(new TxnMeta(
                     port.setup().ids().nextTxn(),
                     first.span().start(),
-                    rank,
+                    rank(),
                     port.setup().clock().now()));
         }
         return meta.get();
     }
 
-    private Locking locking(RowLock lock) {
+    /** How a read locks and waits. It has no strength if the rules let it take no lock. */
+    Locking locking(Optional<RowLock> wanted) {
+        if (wanted.isEmpty()) {
+            return new Locking(Locking.Strength.NONE, Locking.Wait.BLOCK, timeoutNanos);
+        }
+        RowLock lock = wanted.get();
+        hasUnlockedReferences |=
+                lock.strength() == RowLock.Strength.REFERENCED && !rules.takes(lock);
+        Locking.Strength strength = switch (lock.strength()) {
+            case SHARED, REFERENCED -> Locking.Strength.SHARED;
+            case EXCLUSIVE -> Locking.Strength.EXCLUSIVE;
+        };
         return new Locking(
-                switch (lock.strength()) {
-                    case SHARED -> Locking.Strength.SHARED;
-                    case EXCLUSIVE -> Locking.Strength.EXCLUSIVE;
-                },
+                rules.takes(lock) ? strength : Locking.Strength.NONE,
                 switch (lock.policy()) {
                     case BLOCK -> Locking.Wait.BLOCK;
                     case NOWAIT -> Locking.Wait.NOWAIT;
                     case SKIP_LOCKED -> Locking.Wait.SKIP_LOCKED;
                 },
-                timeoutNanos);
+                timeoutNanos,
+                rules.takes(lock) && rules.replicatesLocks());
+    }
+
+    /**
+     * How it locks the keys of its writes. Under READ COMMITTED those locks are always replicated.
+     */
+    Locking lockingWrites() {
+        return new Locking(
+                rules.buffersWrites() ? Locking.Strength.BUFFERED_WRITE : Locking.Strength.WRITE,
+                Locking.Wait.BLOCK,
+                timeoutNanos,
+                rules.replicatesLocks() || rules.isReadCommitted());
+    }
+
+    /** Whether the write of a key has the lock that it needs. */
+    boolean coversWrite(Key key) {
+        return written.contains(key) || (rules.buffersWrites() && exclusive.contains(key));
+    }
+
+    /** Those of the keys that lack a lock for their write, as far as the budget goes. */
+    List<Key> toLock(List<Key> keys) {
+        SettingsSnapshot settings = port.setup().settings().get();
+        List<Key> missing = new ArrayList<>();
+        long bytes = writtenKeyBytes;
+        for (Key key : keys) {
+            if (!coversWrite(key)) {
+                bytes += key.length();
+                if (!LockBudget.coversWrites(bytes, settings)) {
+                    break;
+                }
+                missing.add(key);
+            }
+        }
+        return missing;
+    }
+
+    void addWritten(List<Key> keys) {
+        written.addAll(keys);
+        writtenKeyBytes += keys.stream().mapToLong(Key::length).sum();
+        writtenAt = port.setup().clock().peek();
+    }
+
+    /** Whether a snapshot has everything that was committed before the writes were locked. */
+    boolean precede(Timestamp snapshot) {
+        return snapshot.isAfter(writtenAt);
+    }
+
+    /** Whether a change of the key shows that the transaction was aborted. */
+    boolean isReplicated(Key key) {
+        return rules.replicatesLocks() && (written.contains(key) || readAt.containsKey(key));
     }
 
     /** Notes a row that a locking read has returned. */
-    void add(Key key, Timestamp at) {
+    void add(Key key, RowLock lock, Timestamp at) {
+        if (lock.strength() == RowLock.Strength.EXCLUSIVE) {
+            exclusive.add(key);
+        }
         if (readAt.putIfAbsent(key, at) == null) {
             keyBytes += key.length();
         }
@@ -178,15 +315,17 @@ final class HeldLocks {
      * The commit with the transaction's identity. Its coordinator releases the locks.
      *
      * @param mustLock whether it needs an identity even if it has no lock yet
+     * @param at see {@link TxnView#commitAt}
      */
-    BatchRequest handTo(BatchRequest commit, boolean mustLock) {
+    BatchRequest handTo(BatchRequest commit, boolean mustLock, Timestamp at, boolean isFixed) {
         isOver = true;
         if (mustLock || priority != TxnPriority.NORMAL) {
             meta = Optional.of(identity(commit.requests().get(commit.requests().size() - 1)));
         }
         return meta.map(commit::withMeta)
                 .orElse(commit)
-                .withLocking(new Locking(Locking.Strength.NONE, Locking.Wait.BLOCK, timeoutNanos));
+                .withLocking(locking(Optional.empty()))
+                .withView(new TxnView(reader, TxnMeta.NORMAL, at, isFixed));
     }
 
     /** Passes the locks to the next attempt; empty if there are none. */
@@ -200,10 +339,18 @@ final class HeldLocks {
         next.meta = meta;
         next.priority = priority;
         next.timeoutNanos = timeoutNanos;
+        if (rules.isReadCommitted()) {
+            // These locks are replicated, so the next attempt still has them.
+            next.written.addAll(written);
+            next.writtenKeyBytes = writtenKeyBytes;
+            next.writtenAt = writtenAt;
+        }
         return Optional.of(next);
     }
 
     void cancelWaits() {
+        reading.forEach(port::stopRepeating);
+        reading.clear();
         Map<TxnId, Promise<BatchReply>> cancelled = new TreeMap<>(outstanding);
         outstanding.clear();
         cancelled.forEach((batch, awaited) -> {

@@ -41,6 +41,11 @@ final class LockBudget {
                                         + " kv.transaction.max_intents_bytes or kv.transaction.max_intents_and_locks."));
     }
 
+    /** Whether a transaction may lock written keys of so many bytes before its commit. */
+    static boolean coversWrites(long keyBytes, SettingsSnapshot settings) {
+        return keyBytes <= BYTES_MAX.in(settings);
+    }
+
     private static Optional<SqlError> refusal(
             long keys, long keyBytes, boolean rejects, SettingsSnapshot settings) {
         long locksMax = LOCKS_MAX.in(settings);

@@ -12,6 +12,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.sql.catalog.DescriptorCodec;
@@ -26,6 +27,7 @@ import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
+import io.biplane.sql.exec.TxnRules;
 import io.biplane.sqlserver.transaction.DescriptorLeases.Lease;
 
 import java.util.ArrayList;
@@ -39,8 +41,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One transaction: reads of one instant, buffered writes, one batch to commit. Owned by the
- * session's actor; its fields are what {@link KvTransaction} promises to remember.
+ * One transaction: reads of one instant, buffered writes with locks on their keys, one batch to
+ * commit. Owned by the session's actor; its fields are what {@link KvTransaction} promises to
+ * remember.
  */
 final class OptimisticTransaction implements KvTransaction {
     private final KvPort port;
@@ -72,8 +75,11 @@ final class OptimisticTransaction implements KvTransaction {
     /** The first read, or a refresh, while it settles the instant; other reads wait for it. */
     private Optional<Promise<?>> choosing = Optional.empty();
 
-    /** Whether a client has seen the instant, so that no refresh may move it. */
-    private boolean isFixed;
+    /** The commit time that a client has seen, so that nothing may move the instant. */
+    private Optional<Timestamp> fixed = Optional.empty();
+
+    /** Whether a read has left no mark of this transaction, and so pushes its writes. */
+    private boolean hasUnmarkedReads;
 
     private Stage stage = Unsent.OPEN;
 
@@ -137,7 +143,7 @@ final class OptimisticTransaction implements KvTransaction {
         if (requests.isEmpty()) {
             return Promise.ready(merged(keys, List.of()));
         }
-        return read(requests, lock).map(responses -> {
+        return read(requests, locks.locking(lock)).map(responses -> {
             List<Key> found = new ArrayList<>();
             for (int i = 0; i < requests.size(); i++) {
                 Span span = requests.get(i).span();
@@ -160,8 +166,11 @@ final class OptimisticTransaction implements KvTransaction {
 
     /** A read that skips locked rows depends only on those that it returns. */
     private void noteLocked(List<Key> keys, RowLock lock) {
+        if (!locks.rules().takes(lock)) {
+            return;
+        }
         for (Key key : keys) {
-            locks.add(key, snapshot.readAt());
+            locks.add(key, lock, snapshot.readAt());
             if (lock.policy() == RowLock.Wait.SKIP_LOCKED) {
                 readSpans.add(Span.of(key));
             }
@@ -195,7 +204,7 @@ final class OptimisticTransaction implements KvTransaction {
             Span span, int maxRows, boolean reverse, Optional<RowLock> lock) {
         checkOpen();
         KvRequest request = new KvRequest.Scan(span, maxRows, reverse);
-        return read(List.of(request), lock)
+        return read(List.of(request), locks.locking(lock))
                 .map(responses ->
                         page(span, maxRows, reverse, lock, (KvResponse.Rows) responses.get(0)));
     }
@@ -206,7 +215,7 @@ final class OptimisticTransaction implements KvTransaction {
         List<KvRequest> requests = spans.stream()
                 .<KvRequest>map(span -> new KvRequest.Scan(span, maxRows, false))
                 .toList();
-        return read(requests, Optional.empty()).map(responses -> {
+        return read(requests, locks.locking(Optional.empty())).map(responses -> {
             List<ScanPage> pages = new ArrayList<>(spans.size());
             for (int i = 0; i < spans.size(); i++) {
                 pages.add(page(spans.get(i), maxRows, false, Optional.empty(), (KvResponse.Rows)
@@ -229,16 +238,58 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     @Override
+    public Promise<Unit> lockWrites() {
+        checkOpen();
+        List<Key> keys = locks.toLock(writes.takeFresh());
+        if (keys.isEmpty()) {
+            return Promise.done();
+        }
+        List<KvRequest> requests =
+                keys.stream().<KvRequest>map(KvRequest.Get::new).toList();
+        return read(requests, locks.lockingWrites())
+                .then(_ -> locks.addWritten(keys))
+                .unit();
+    }
+
+    /**
+     * A READ COMMITTED commit must not fail on these spans. So the removed rows are locked first:
+     * whoever references one later waits for that lock, or fails to refresh its read of the row.
+     * What remains is to look for earlier references, and to push those that are uncommitted. The
+     * commit marks the spans, which pushes those who then still see the row in their snapshot.
+     */
+    @Override
     public Promise<Unit> holdReads(List<Span> spans) {
         checkOpen();
         List<KvRequest.Refresh> held = spans.stream()
                 .map(span -> new KvRequest.Refresh(span, snapshot.readAt()))
                 .toList();
-        heldReads.addAll(held);
-        return unlessAbandoned(
-                        locks.send(port.batch(List.copyOf(held), Timestamp.ZERO, Timestamp.ZERO)))
-                .map(this::responses)
-                .unit();
+        if (!locks.rules().isReadCommitted()) {
+            heldReads.addAll(held);
+            // A look at the present would push its own writes there.
+            return verify(
+                    held.stream()
+                            .filter(read -> !locks.marksReads() || !writes.hasWriteIn(read.span()))
+                            .toList(),
+                    Timestamp.ZERO);
+        }
+        return lockWrites().flatMap(_ -> {
+            heldReads.addAll(
+                    writes.allMatch(locks::coversWrite)
+                            ? spans.stream().map(KvRequest.Refresh::mark).toList()
+                            : held);
+            return locks.precede(held.getFirst().since())
+                    ? Promise.done()
+                    : verify(held, port.setup().clock().now());
+        });
+    }
+
+    /** @param at zero for the leaseholder's present */
+    private Promise<Unit> verify(List<KvRequest.Refresh> reads, Timestamp at) {
+        return reads.isEmpty()
+                ? Promise.done()
+                : unlessAbandoned(locks.send(port.batch(List.copyOf(reads), at, at)))
+                        .map(this::responses)
+                        .unit();
     }
 
     /**
@@ -247,7 +298,8 @@ final class OptimisticTransaction implements KvTransaction {
      * what is in doubt. Reads that follow see the same instant, until one meets something newer
      * that may have been there before them.
      */
-    private Promise<List<KvResponse>> read(List<KvRequest> requests, Optional<RowLock> lock) {
+    private Promise<List<KvResponse>> read(List<KvRequest> requests, Locking lock) {
+        hasUnmarkedReads |= !locks.marksReads();
         if (choosing.isPresent()) {
             return choosing.get().flatMap(chosen -> read(requests, lock));
         }
@@ -255,7 +307,7 @@ final class OptimisticTransaction implements KvTransaction {
             Snapshot sent = snapshot;
             List<ObservedTimestamp> carried = observed.toSend();
             return send(requests, lock, sent)
-                    .flatMap(reply -> lock.isEmpty()
+                    .flatMap(reply -> lock.strength() == Locking.Strength.NONE
                                     && reply instanceof BatchReply.Uncertain uncertain
                                     && observed.onUncertain(uncertain, carried)
                             ? read(requests, lock)
@@ -278,12 +330,12 @@ final class OptimisticTransaction implements KvTransaction {
         return read;
     }
 
-    private Promise<BatchReply> send(
-            List<KvRequest> requests, Optional<RowLock> lock, Snapshot at) {
+    private Promise<BatchReply> send(List<KvRequest> requests, Locking lock, Snapshot at) {
         return unlessAbandoned(
-                lock.isPresent()
-                        ? locks.read(requests, lock.get(), at.readAt(), at.uncertainTo())
+                lock.strength() != Locking.Strength.NONE
+                        ? locks.read(requests, lock, at.readAt(), at.uncertainTo())
                         : locks.send(port.batch(requests, at.readAt(), at.uncertainTo())
+                                .withLocking(lock)
                                 .withObserved(at.isChosen() ? observed.toSend() : List.of())));
     }
 
@@ -303,14 +355,18 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     private Promise<List<KvResponse>> onRead(
-            List<KvRequest> requests, Optional<RowLock> lock, Snapshot sent, BatchReply reply) {
+            List<KvRequest> requests, Locking lock, Snapshot sent, BatchReply reply) {
         if (stage == Unsent.OPEN && (choosing.isPresent() || !sent.equals(snapshot))) {
             return read(requests, lock); // the refresh of another read has not covered this one
         }
-        if (stage == Unsent.OPEN && !isFixed && reply instanceof BatchReply.Uncertain uncertain) {
+        if (stage == Unsent.OPEN
+                && fixed.isEmpty()
+                && reply instanceof BatchReply.Uncertain uncertain) {
             return refresh(uncertain.at(), reply).flatMap(moved -> read(requests, lock));
         }
-        if (stage == Unsent.OPEN && !isFixed && reply instanceof BatchReply.WriteTooOld newer) {
+        if (stage == Unsent.OPEN
+                && fixed.isEmpty()
+                && reply instanceof BatchReply.WriteTooOld newer) {
             return refresh(newer.at(), reply).flatMap(moved -> read(requests, lock));
         }
         return Promise.ready(responses(reply));
@@ -372,13 +428,26 @@ final class OptimisticTransaction implements KvTransaction {
 
     @Override
     public Timestamp fixReadTime() {
+        if (locks.rules().isReadCommitted()) {
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "cluster_logical_timestamp(): unsupported in READ COMMITTED isolation")
+                    .hint("Call it in a SERIALIZABLE transaction, whose timestamp is fixed.")
+                    .toException();
+        }
         if (choosing.isPresent()) {
             throw SqlError.restart("its timestamp was asked for while a read was moving it")
                     .toException();
         }
         snapshot = snapshotOrNow();
-        isFixed = true;
-        return snapshot.readAt();
+        if (fixed.isEmpty()) {
+            Timestamp at = snapshot.readAt();
+            fixed = Optional.of(hasUnmarkedReads && !options.isReadOnly() ? at.next() : at);
+        }
+        if (!options.isReadOnly()) {
+            locks.markReads();
+        }
+        return fixed.orElseThrow();
     }
 
     private Snapshot snapshotOrNow() {
@@ -403,7 +472,6 @@ final class OptimisticTransaction implements KvTransaction {
         forgetReadsFrom(0);
         observed.clear();
         snapshot = Snapshot.NOT_CHOSEN;
-        isFixed = false;
     }
 
     private void forgetReadsFrom(int index) {
@@ -428,7 +496,7 @@ final class OptimisticTransaction implements KvTransaction {
         private final TreeMap<Key, Long> readByThen = new TreeMap<>(readBy);
         private final int readCount = readSpans.size();
         private final int heldCount = heldReads.size();
-        private final boolean wasFixed = isFixed;
+        private final boolean wasFixed = fixed.isPresent();
 
         @Override
         public void rollBack() {
@@ -458,7 +526,7 @@ final class OptimisticTransaction implements KvTransaction {
             }
             rollBack();
             readSpans.subList(readCount, readSpans.size()).clear();
-            isFixed = false;
+            fixed = Optional.empty();
             if (readCount == 0) {
                 snapshot = new Snapshot(Timestamp.ZERO, snapshot.uncertainTo());
                 return Promise.ready(true);
@@ -535,6 +603,11 @@ final class OptimisticTransaction implements KvTransaction {
                 .held()
                 .map(Lease::versions)
                 .orElse(Collections.emptySortedMap());
+    }
+
+    @Override
+    public void setRules(TxnRules rules) {
+        locks.setRules(rules);
     }
 
     @Override
@@ -688,7 +761,7 @@ final class OptimisticTransaction implements KvTransaction {
         BatchRequest commit = new BatchRequest(
                         port.tenant(), batch, Timestamp.ZERO, Timestamp.ZERO, requests)
                 .withDeadline(deadline);
-        BatchRequest sent = locks.handTo(commit, mustLock);
+        BatchRequest sent = locks.handTo(commit, mustLock, commitTime(), fixed.isPresent());
         // Without an identity it cannot hold one contended row while it waits for the next.
         return port.send(sent)
                 .flatMap(reply -> sent.meta().isEmpty()
@@ -698,6 +771,17 @@ final class OptimisticTransaction implements KvTransaction {
                         : Promise.ready(onCommitted(reply)));
     }
 
+    /**
+     * The time of its reads, or zero for the present. What was written without a lock, such as a
+     * descriptor, takes effect in the present.
+     */
+    private Timestamp commitTime() {
+        return fixed.orElseGet(
+                () -> locks.rules().keepsTimestamp() && writes.allMatch(locks::coversWrite)
+                        ? snapshot.readAt()
+                        : Timestamp.ZERO);
+    }
+
     private CommitResult onCommitted(BatchReply reply) {
         if (reply instanceof BatchReply.Ok ok) {
             port.setup().clock().update(ok.at());
@@ -705,6 +789,9 @@ final class OptimisticTransaction implements KvTransaction {
             return new CommitResult.Committed(ok.at());
         }
         return switch (reply) {
+            case BatchReply.RefreshFailed stale
+            when locks.rules().isReadCommitted() && locks.isReplicated(stale.key()) ->
+                new CommitResult.Conflict(KvPort.abortedError(BatchReply.TxnAborted.RECORD_FOUND));
             case BatchReply.RefreshFailed _ ->
                 new CommitResult.Conflict(KvPort.retryError("RETRY_SERIALIZABLE"));
             case BatchReply.DeadlineExceeded _ ->
@@ -738,11 +825,17 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public Optional<LeafState> leaf() {
         checkOpen();
-        if (!writes.isEmpty() || choosing.isPresent()) {
+        if (!writes.isEmpty() || choosing.isPresent() || !mayReadElsewhere()) {
             return Optional.empty();
         }
         Snapshot reads = snapshotOrNow();
         return Optional.of(new LeafState(reads.readAt(), reads.uncertainTo()));
+    }
+
+    /** The reads of other nodes leave no mark, and would push a fixed commit time. */
+    private boolean mayReadElsewhere() {
+        return options.asOf().isPresent()
+                || (locks.readsLikeAnybody() && (fixed.isEmpty() || options.isReadOnly()));
     }
 
     @Override
@@ -754,6 +847,7 @@ final class OptimisticTransaction implements KvTransaction {
                 () -> "reads at " + leaf.readAt() + " for a transaction at " + snapshot.readAt());
         snapshot = new Snapshot(leaf.readAt(), leaf.uncertainTo());
         readSpans.addAll(spans);
+        hasUnmarkedReads = true;
     }
 
     private void checkOpen() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A transaction's writes until it commits, and what its own reads see of them. Owned by the
@@ -44,6 +45,9 @@ final class WriteBuffer {
     /** Oldest first; empty while no mark is held. */
     private final List<Undo> undo = new ArrayList<>();
 
+    /** The keys written since the last {@link #mark} or {@link #takeFresh}. */
+    private final List<Key> fresh = new ArrayList<>();
+
     private int markCount;
     /** Of the writes, and of the replaced ones that {@link #undo} keeps. */
     private long heldBytes;
@@ -51,6 +55,7 @@ final class WriteBuffer {
     /** From here until {@link #release}, writes can be undone. */
     Mark mark() {
         markCount++;
+        fresh.clear();
         return new Mark(undo.size(), insertClash);
     }
 
@@ -88,6 +93,9 @@ final class WriteBuffer {
         }
         Write before = writes.put(key, write);
         heldBytes += bytes(key, write);
+        if (before == null) {
+            fresh.add(key);
+        }
         if (markCount > 0) {
             undo.add(new Undo(key, Optional.ofNullable(before)));
         } else if (before != null) {
@@ -99,6 +107,21 @@ final class WriteBuffer {
         return (long) WRITE_OVERHEAD_BYTES
                 + key.length()
                 + (write.value().isPresent() ? write.value().get().length : 0);
+    }
+
+    /**
+     * The keys that have entered the buffer since the last call or mark and are still there, in
+     * order.
+     */
+    List<Key> takeFresh() {
+        List<Key> keys =
+                fresh.stream().filter(writes::containsKey).distinct().sorted().toList();
+        fresh.clear();
+        return keys;
+    }
+
+    boolean allMatch(Predicate<Key> test) {
+        return writes.keySet().stream().allMatch(test);
     }
 
     boolean isEmpty() {
@@ -120,6 +143,10 @@ final class WriteBuffer {
     /** Whether a read of the key is answered from here. */
     boolean covers(Key key) {
         return writes.containsKey(key);
+    }
+
+    boolean hasWriteIn(Span span) {
+        return !writes.subMap(span.start(), span.end()).isEmpty();
     }
 
     boolean hasValueIn(Span span) {

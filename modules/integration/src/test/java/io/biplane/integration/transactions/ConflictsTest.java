@@ -1,0 +1,289 @@
+package io.biplane.integration.transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.base.id.ClusterVersion;
+import io.biplane.integration.fixture.Contenders;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Who waits, who fails and who commits when two transactions meet. Each test names its page in
+ * CockroachDB's documentation.
+ */
+class ConflictsTest {
+    private static final String READ_COMMITTED = "BEGIN ISOLATION LEVEL READ COMMITTED";
+    private static final String WAITING = Contenders.WAITING;
+
+    private static Contenders cluster;
+    private Contenders.Session a;
+    private Contenders.Session b;
+
+    @BeforeAll
+    static void start() {
+        cluster = new Contenders();
+        cluster.connect("root")
+                .run(
+                        "CREATE TABLE u (k INT8 PRIMARY KEY, name STRING UNIQUE)",
+                        "CREATE TABLE parent (k INT8 PRIMARY KEY, v INT8)",
+                        "CREATE TABLE child (k INT8 PRIMARY KEY, p INT8 REFERENCES parent)");
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @BeforeEach
+    void connect() {
+        cluster.reset("u", "child");
+        a = cluster.connect("root");
+        b = cluster.connect("root");
+        a.run("UPSERT INTO parent VALUES (1, 0), (2, 0)");
+    }
+
+    /** Source: "architecture/transaction-layer", Transaction conflicts. */
+    @Test
+    void when_twoInsertOneKeyOrUniqueValue_then_theSecondWaitsAndFindsIt() {
+        for (String begin : List.of("BEGIN", READ_COMMITTED)) {
+            for (String second : List.of("(1, 'other')", "(2, 'ada')")) {
+                for (String clause : List.of("", " ON CONFLICT DO NOTHING")) {
+                    a.run("DELETE FROM u WHERE true", begin, "INSERT INTO u VALUES (1, 'ada')");
+                    b.run(begin);
+                    Supplier<String> insert = b.start("INSERT INTO u VALUES " + second + clause);
+                    assertThat(insert.get()).isEqualTo(WAITING);
+
+                    a.run("COMMIT");
+
+                    assertThat(cluster.await(insert))
+                            .as(begin + second + clause)
+                            .startsWith(clause.isEmpty() ? "23505" : "INSERT 0 0");
+                    b.run("COMMIT");
+                }
+            }
+        }
+    }
+
+    /** Source: "architecture/transaction-layer", Transaction conflicts. */
+    @Test
+    void when_anInsertMeetsAnUncommittedDelete_then_itWaitsAndSucceeds() {
+        a.run("BEGIN", "DELETE FROM t WHERE k = 1");
+        Supplier<String> insert = b.start("INSERT INTO t VALUES (1, 11)");
+        assertThat(insert.get()).isEqualTo(WAITING);
+
+        a.run("COMMIT");
+
+        assertThat(cluster.await(insert)).isEqualTo("INSERT 0 1");
+    }
+
+    /** Source: "architecture/transaction-layer", TxnWaitQueue. */
+    @Test
+    void when_twoUpsertInOppositeOrder_then_oneIsAborted() {
+        for (boolean isBuffered : List.of(false, true)) {
+            String set = "SET kv_transaction_buffered_writes_enabled = " + isBuffered;
+            a.run(set, "BEGIN", "UPSERT INTO t VALUES (1, 1)");
+            b.run(set, "BEGIN", "UPSERT INTO t VALUES (3, 2)");
+            Supplier<String> first = a.start("UPSERT INTO t VALUES (3, 1)");
+            Supplier<String> second = b.start("UPSERT INTO t VALUES (1, 2)");
+
+            assertThat(cluster.await(second)).contains("40001", "ABORT_REASON_PUSHER_ABORTED");
+            assertThat(cluster.await(first)).isEqualTo("INSERT 0 1");
+            b.run("ROLLBACK");
+            assertThat(a.run("COMMIT", "SELECT v FROM t WHERE k <> 2")).isEqualTo("[[1], [1]]");
+        }
+    }
+
+    /** Source: "architecture/transaction-layer", Transaction conflicts; "read-committed". */
+    @Test
+    void when_aReadMeetsAnEarlierWrite_then_onlyASerializableOneOfNoHigherPriorityWaits() {
+        String read = "SELECT v FROM t WHERE k = 1";
+        Contenders.Session earlier = cluster.connect("root");
+        earlier.run("BEGIN", read);
+        a.run("BEGIN", "UPDATE t SET v = 11 WHERE k = 1");
+        Supplier<String> scan = cluster.connect("root").start("SELECT sum(v) FROM t");
+
+        assertThat(earlier.start(read).get()).isEqualTo("[[10]]");
+        for (String begin : List.of(READ_COMMITTED, "BEGIN PRIORITY HIGH")) {
+            b.run(begin);
+            assertThat(b.start(read).get()).as(begin).isEqualTo("[[10]]");
+            b.run("COMMIT");
+        }
+        b.run("SET lock_timeout = '300ms'");
+        assertThat(b.result(read)).startsWith("55P03");
+        b.run("RESET lock_timeout");
+        Supplier<String> get = b.start(read);
+        assertThat(List.of(get.get(), scan.get())).containsOnly(WAITING);
+
+        a.run("COMMIT");
+        assertThat(cluster.await(get)).isEqualTo("[[11]]");
+        assertThat(cluster.await(scan)).isIn("[[30]]", "[[31]]");
+    }
+
+    /** Source: "architecture/transaction-layer" of 26.2, Buffered writes. */
+    @Test
+    void when_writesAreBuffered_then_readersPassThemExceptUnderReadCommitted() {
+        assertThat(a.run("SHOW kv_transaction_buffered_writes_enabled")).isEqualTo("[[off]]");
+        a.run("SET kv_transaction_buffered_writes_enabled = on");
+        for (String begin : List.of("BEGIN", READ_COMMITTED)) {
+            a.run(begin, "UPDATE t SET v = 11 WHERE k = 1");
+
+            Supplier<String> read = b.start("SELECT v FROM t WHERE k = 1");
+
+            assertThat(read.get()).isEqualTo(begin.equals("BEGIN") ? "[[10]]" : WAITING);
+            a.run("ROLLBACK");
+            assertThat(cluster.await(read)).isEqualTo("[[10]]");
+        }
+        try (Contenders newer = new Contenders(new ClusterVersion(26, 2))) {
+            assertThat(newer.connect("root").run("SHOW kv_transaction_buffered_writes_enabled"))
+                    .isEqualTo("[[on]]");
+        }
+    }
+
+    /** Source: "architecture/transaction-layer", Concurrency manager; "select-for-update". */
+    @Test
+    void when_theLeaseMovesAndTheRangeSplits_then_replicatedLocksStay() {
+        a.run("SET enable_durable_locking_for_serializable = on");
+        int key = 0;
+        for (String begin : List.of(READ_COMMITTED, "BEGIN")) {
+            key -= 10;
+            a.run(
+                    begin,
+                    "SELECT v FROM t WHERE k = 1 FOR UPDATE",
+                    "INSERT INTO t VALUES (" + key + ", 0)");
+            b.run("ALTER TABLE t SPLIT AT VALUES (" + key + ")");
+            cluster.moveLeases();
+            Supplier<String> update = b.start("UPDATE t SET v = v + 1 WHERE k = 1 RETURNING v");
+            Supplier<String> insert =
+                    cluster.connect("root").start("INSERT INTO t VALUES (" + key + ", 1)");
+            assertThat(List.of(update.get(), insert.get())).as(begin).containsOnly(WAITING);
+
+            a.run("UPDATE t SET v = 100 WHERE k = 1", "COMMIT");
+
+            assertThat(cluster.await(update)).isEqualTo("[[101]]");
+            assertThat(cluster.await(insert)).startsWith("23505");
+            cluster.moveLeases();
+            assertThat(b.run("SELECT count(*) FROM crdb_internal.cluster_locks"))
+                    .isEqualTo("[[0]]");
+        }
+    }
+
+    /** Source: "read-committed", transaction behavior. */
+    @Test
+    void when_readCommittedDeletesAParent_then_writesOfOtherChildrenDoNotFailIt() {
+        a.run(READ_COMMITTED, "DELETE FROM parent WHERE k = 1");
+        b.run("INSERT INTO child VALUES (1, 2)");
+        Supplier<String> orphan = b.start("INSERT INTO child VALUES (2, 1)");
+        assertThat(orphan.get()).isEqualTo(WAITING);
+
+        a.run("COMMIT");
+
+        assertThat(cluster.await(orphan)).startsWith("23503");
+    }
+
+    /** The child's writer takes no lock on the parent, and the remover's search passes its row. */
+    @Test
+    void when_readCommittedDeletesTheParentOfASerializableChild_then_theChildFails() {
+        b.run("BEGIN PRIORITY HIGH", "INSERT INTO child VALUES (1, 1)");
+        a.run(READ_COMMITTED, "DELETE FROM parent WHERE k = 1");
+
+        assertThat(b.result("COMMIT")).contains("40001", "RETRY_SERIALIZABLE");
+
+        assertThat(a.run("COMMIT", "SELECT count(*) FROM child")).isEqualTo("[[0]]");
+    }
+
+    /** Source: "architecture/transaction-layer", Read refreshing. */
+    @Test
+    void when_aRowThatItHasReadChanges_then_itFailsOnlyIfItWasPushed() {
+        for (String table : List.of("t", "parent")) { // two ranges, and one
+            for (boolean isPushed : List.of(false, true)) {
+                a.run("BEGIN", "SELECT v FROM " + table + " WHERE k = 1");
+                b.run("UPDATE " + table + " SET v = 8 WHERE k = 1");
+                if (isPushed) {
+                    b.run("SELECT v FROM " + table + " WHERE k = 2");
+                }
+                a.run("UPDATE " + table + " SET v = 7 WHERE k = 2");
+
+                assertThat(a.result("COMMIT"))
+                        .as(table)
+                        .contains(isPushed ? "RETRY_SERIALIZABLE" : "COMMIT");
+            }
+        }
+    }
+
+    /** Source: "architecture/transaction-layer", Timestamp cache. */
+    @Test
+    void when_itIsPushed_then_changesAboveThePushDoNotCount() {
+        for (String table : List.of("t", "parent")) {
+            a.run("BEGIN", "SELECT v FROM " + table + " WHERE k = 1");
+            b.run("SELECT v FROM " + table + " WHERE k = 2");
+            a.run("UPDATE " + table + " SET v = 7 WHERE k = 2");
+            b.run("UPDATE " + table + " SET v = 8 WHERE k = 1");
+
+            assertThat(a.result("COMMIT")).as(table).isEqualTo("COMMIT");
+        }
+    }
+
+    /** Source: "transaction-retry-error-reference", RETRY_SERIALIZABLE. */
+    @Test
+    void when_itShowsItsTimestamp_then_itCommitsThereOrFails() {
+        String now = "cluster_logical_timestamp()::STRING";
+        for (String rows : List.of("k = 1", "k < 3")) {
+            a.run("UPDATE t SET v = 0 WHERE true", "BEGIN", "SELECT sum(v) FROM t");
+            String explicit = a.run("SELECT " + now);
+            a.run("UPDATE t SET v = 1 WHERE " + rows, "COMMIT");
+            String implicit = a.run("UPDATE t SET v = 2 WHERE " + rows + " RETURNING " + now);
+
+            assertThat(valueAt(explicit)).isEqualTo("[[1]]");
+            assertThat(valueAt(implicit)).isEqualTo("[[2]]");
+
+            a.run("BEGIN", "SELECT " + now);
+            b.run("SELECT v FROM t WHERE k = 1");
+            a.run("UPDATE t SET v = 3 WHERE " + rows);
+            assertThat(a.result("COMMIT")).contains("40001", "RETRY_SERIALIZABLE");
+        }
+        a.run(READ_COMMITTED);
+        assertThat(a.result("SELECT " + now)).startsWith("0A000");
+    }
+
+    private String valueAt(String rows) {
+        return b.run(
+                "SELECT v FROM t AS OF SYSTEM TIME " + rows.split("[\\[\\]]")[2] + " WHERE k = 1");
+    }
+
+    /** Source: "select-for-update", Lock strengths; "session-variables". */
+    @Test
+    void when_serializableSharesARow_then_itLocksOnlyWithItsVariables() {
+        String share = "SELECT v FROM parent WHERE k = 1 FOR SHARE";
+        String reference = "INSERT INTO child VALUES (1, 1)";
+        assertThat(List.of(locks("BEGIN", share), locks("BEGIN", reference)))
+                .containsExactly(false, false);
+        assertThat(List.of(locks(READ_COMMITTED, share), locks(READ_COMMITTED, reference)))
+                .containsExactly(true, true);
+
+        a.run("SET enable_implicit_fk_locking_for_serializable = on");
+        assertThat(locks("BEGIN", reference)).isFalse();
+
+        a.run("SET enable_shared_locking_for_serializable = on");
+        assertThat(List.of(locks("BEGIN", share), locks("BEGIN", reference)))
+                .containsExactly(true, true);
+
+        a.run("RESET enable_implicit_fk_locking_for_serializable");
+        assertThat(List.of(locks("BEGIN", share), locks("BEGIN", reference)))
+                .containsExactly(true, false);
+    }
+
+    private boolean locks(String begin, String statement) {
+        a.run(begin, statement);
+        Supplier<String> update = b.start("UPDATE parent SET v = v + 1 WHERE k = 1");
+        boolean waits = update.get().equals(WAITING);
+        a.run("ROLLBACK");
+        assertThat(cluster.await(update)).isEqualTo("UPDATE 1");
+        return waits;
+    }
+}

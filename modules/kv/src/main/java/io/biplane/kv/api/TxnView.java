@@ -1,0 +1,27 @@
+package io.biplane.kv.api;
+
+import io.biplane.base.key.Timestamp;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.Optional;
+
+/**
+ * How a batch's transaction is ordered among the others.
+ *
+ * @param reader marks its reads in the timestamp cache, so that they do not push its own writes
+ * @param readPriority its reads wait for the uncommitted writes of this priority or a higher one
+ * @param commitAt the time at which its writes take effect unless they are pushed; zero for the
+ *     present
+ * @param isFixed whether a push fails the commit
+ */
+@NullMarked
+public record TxnView(
+        Optional<TxnId> reader, int readPriority, Timestamp commitAt, boolean isFixed) {
+    /** The read priority that waits for no uncommitted write, as under READ COMMITTED. */
+    public static final int NEVER_WAITS = TxnMeta.HIGH + 1;
+
+    /** Reads wait for uncommitted writes, and writes take effect in the present. */
+    public static final TxnView DEFAULT =
+            new TxnView(Optional.empty(), TxnMeta.NORMAL, Timestamp.ZERO, false);
+}

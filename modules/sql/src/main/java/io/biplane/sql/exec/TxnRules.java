@@ -1,0 +1,35 @@
+package io.biplane.sql.exec;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How a transaction locks and commits, by its isolation level and its session's variables.
+ *
+ * @param isReadCommitted whether its reads pass uncommitted writes
+ * @param locksShared whether {@code FOR SHARE} locks
+ * @param locksReferenced whether a foreign key check locks the referenced row
+ * @param replicatesLocks whether its locks survive a lease move
+ * @param buffersWrites whether readers pass its writes until it commits
+ * @param keepsTimestamp whether it commits at the time of its reads unless it is pushed, rather
+ *     than in the present
+ */
+@NullMarked
+public record TxnRules(
+        boolean isReadCommitted,
+        boolean locksShared,
+        boolean locksReferenced,
+        boolean replicatesLocks,
+        boolean buffersWrites,
+        boolean keepsTimestamp) {
+    /** Of jobs and other transactions that no client has begun. */
+    public static final TxnRules INTERNAL = new TxnRules(false, true, true, false, true, false);
+
+    /** Whether a read that asks for this lock takes it. Skipping rows needs their locks. */
+    public boolean takes(RowLock lock) {
+        return switch (lock.strength()) {
+            case SHARED -> locksShared || lock.policy() == RowLock.Wait.SKIP_LOCKED;
+            case EXCLUSIVE -> true;
+            case REFERENCED -> locksReferenced;
+        };
+    }
+}
