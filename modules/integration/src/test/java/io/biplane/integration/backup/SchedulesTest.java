@@ -183,7 +183,7 @@ class SchedulesTest extends BackupCluster {
                 INTO @uri @with first_run = 'soon'                   | 22P02 | soon
                 INTO @uri @with first_run = '9999-01-01'             | 22008 | 2262
                 INTO @uri @with on_previous_running = 'kill'         | 22023 | valid values
-                INTO @uri @with on_execution_failure = 'pause'       | 0A000 | on_execution_failure
+                INTO @uri @with on_execution_failure = 'panic'       | 22023 | on_execution_failure
                 INTO @uri @with often                                | 42601 | invalid option
                 INTO LATEST IN @uri RECURRING '@daily'               | 42601 | subdirectory
                 INTO 'gs://b' RECURRING '@daily'                     | XXUUU | unsupported storage scheme

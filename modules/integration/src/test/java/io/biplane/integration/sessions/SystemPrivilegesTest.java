@@ -28,7 +28,7 @@ class SystemPrivilegesTest {
             VIEWSYSTEMDATA       | SELECT member_of FROM [SHOW USERS]
             VIEWSYSTEMDATA       | TABLE system.tenants
             VIEWSYSTEMDATA       | TABLE system.eventlog
-            BACKUP               | BACKUP DATABASE shop INTO 's3://bucket/shop'
+            BACKUP               | BACKUP INTO 's3://bucket/shop'
             BACKUP               | SHOW BACKUPS IN 's3://bucket/shop'
             RESTORE              | RESTORE DATABASE shop FROM LATEST IN 's3://bucket/shop' WITH new_db_name = 'copy'
             CREATEDB             | CREATE DATABASE mine
@@ -113,7 +113,11 @@ class SystemPrivilegesTest {
                 .contains("staff")
                 .doesNotContain("root");
 
-        root("REVOKE ops FROM staff", "DROP USER bob", "CREATE USER bob");
+        root(
+                "REVOKE ops FROM staff",
+                "REVOKE SYSTEM ALL FROM bob",
+                "DROP USER bob",
+                "CREATE USER bob");
         assertThat(answer(ada, "SHOW VIRTUAL CLUSTERS"))
                 .isEqualTo("42501 user ada does not have MANAGEVIRTUALCLUSTER system privilege");
         assertThat(answer(root, "SHOW SYSTEM GRANTS")).doesNotContain("bob");

@@ -135,7 +135,11 @@ public final class BackupJob implements ScheduledJobType {
     public Promise<Unit> revert(JobContext job) {
         ControlContext context = job.control();
         Optional<BackupState> state = BackupState.of(job.record());
-        return Transactions.run(context.kv(), transaction -> release(job, transaction))
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> new ScheduledBackups(context)
+                                .onFailure(transaction, job.record().spec().scheduleId(), job.id())
+                                .andThen(() -> release(job, transaction)))
                 .flatMap(released ->
                         state.isEmpty() || state.get().isCompleting() || isInherited(job)
                                 ? Promise.done()

@@ -10,10 +10,12 @@ import io.biplane.recovery.collection.Chain;
 import io.biplane.recovery.collection.Features;
 import io.biplane.recovery.collection.Layer;
 import io.biplane.recovery.collection.Selection;
+import io.biplane.recovery.collection.TargetPrivileges;
 import io.biplane.recovery.format.Coverage;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.recovery.format.Metadata;
 import io.biplane.recovery.format.Versions;
+import io.biplane.recovery.storage.ImplicitAccess;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.BackupStatement;
@@ -72,6 +74,7 @@ public final class BackupPlanner {
     public Promise<Planned> plan(BackupStatement.Backup statement, SearchPath path, Timestamp end) {
         return Promise.ready(statement)
                 .then(any -> Features.require(IS_ENABLED, "BACKUP", context.server()))
+                .andThen(() -> ImplicitAccess.check(statement.collection(), context))
                 .flatMap(any -> source(statement.targets(), end))
                 .flatMap(source -> BackupCollection.open(statement.collection(), context)
                         .flatMap(collection -> chain(statement, collection, source, end)
@@ -206,6 +209,12 @@ public final class BackupPlanner {
                         List.of(Metadata.descriptors(source.tenant())),
                         window,
                         page -> {})
+                .flatMap(descriptors -> TargetPrivileges.checkBackup(
+                                context,
+                                statement.targets(),
+                                path,
+                                Metadata.catalog(Versions.liveAt(descriptors, end)))
+                        .map(_ -> descriptors))
                 .map(descriptors -> {
                     Coverage coverage =
                             coverage(statement.targets(), path, source, descriptors, end);

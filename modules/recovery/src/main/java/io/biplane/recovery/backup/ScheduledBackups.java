@@ -13,6 +13,7 @@ import io.biplane.sqlserver.bulk.ProtectedTimestamps;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.ScheduleRecord;
+import io.biplane.sqlserver.record.ScheduleSpec;
 import io.biplane.sqlserver.record.ScheduleTable;
 
 import java.util.ArrayList;
@@ -114,6 +115,23 @@ public final class ScheduledBackups {
                         found.map(schedule -> schedule.spec().partnerId()).orElse(0L)))
                 .then(partner -> partner.ifPresent(
                         incrementals -> startChain(transaction, incrementals, plan, folder)));
+    }
+
+    /** Applies {@code on_execution_failure}. The schedule may have been dropped or paused. */
+    Promise<?> onFailure(KvTransaction transaction, long scheduleId, long jobId) {
+        if (scheduleId == 0) {
+            return Promise.done();
+        }
+        return table.find(transaction, scheduleId)
+                .then(found -> found.filter(schedule -> schedule.lastJobId() == jobId
+                                && !schedule.isPaused()
+                                && schedule.spec().onFailure() != ScheduleSpec.OnFailure.RESCHEDULE)
+                        .ifPresent(schedule -> table.update(
+                                transaction,
+                                schedule,
+                                schedule.failed(
+                                        new Jobs(context).nowNanos(),
+                                        "job " + jobId + " failed"))));
     }
 
     private void startChain(

@@ -73,15 +73,15 @@ public record Selection(List<DatabaseDescriptor> databases, List<TableDescriptor
         return new Selection(List.copyOf(databases.values()), List.copyOf(tables.values()));
     }
 
-    /** A table brings its schema, types and sequences. A view does not bring its tables. */
+    /** A table brings its schema, types and own sequences. A view does not bring its tables. */
     private static void addWithNeeds(
             TableDescriptor object, CatalogSnapshot catalog, Map<Long, TableDescriptor> into) {
         if (into.putIfAbsent(object.id(), object) == null) {
             Stream.concat(
-                            ObjectLinks.needs(catalog, object).stream(),
+                            ObjectLinks.needs(catalog, object).stream()
+                                    .filter(needed -> needed.info().type() == ObjectType.SCHEMA
+                                            || needed.info().type() == ObjectType.TYPE),
                             ObjectLinks.ownedBy(catalog, object).stream())
-                    .filter(needed -> needed.info().type() != ObjectType.TABLE
-                            && needed.info().type() != ObjectType.VIEW)
                     .forEach(needed -> addWithNeeds(needed, catalog, into));
         }
     }

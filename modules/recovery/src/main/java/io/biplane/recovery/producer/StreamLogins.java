@@ -33,7 +33,12 @@ final class StreamLogins {
     Promise<ControlContext> logIn(String user, String password) {
         context.server().services().charge(costs.tlsNanos() + costs.connectNanos());
         return UserDirectory.read(context.kv(), TenantId.SYSTEM).map(users -> {
-            if (AuthenticationRules.verifier(context.server().settings(), users, user, false)
+            if (AuthenticationRules.verifier(
+                            context.server().settings(),
+                            users,
+                            user,
+                            false,
+                            context.server().services().wallNanos())
                     .filter(verifier ->
                             verifier.isEmpty() || proves(user, new Proof(verifier, password)))
                     .isEmpty()) {

@@ -20,6 +20,7 @@ import io.biplane.recovery.source.SourceRequest;
 import io.biplane.recovery.source.SourceStream;
 import io.biplane.recovery.source.SourceTenant;
 import io.biplane.recovery.source.StreamPlan;
+import io.biplane.settings.version.Releases;
 import io.biplane.sql.ast.TenantSpec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
@@ -101,6 +102,16 @@ final class StreamPlanner {
                             "cannot replicate from a cluster at version " + server.storageVersion()
                                     + " into a cluster at the older version " + standbyVersion)
                     .hint("Upgrade the standby and finalize its version first.")
+                    .toException();
+        }
+        if (!server.storageVersion().isAtLeast(Releases.minSupported(standbyVersion))) {
+            throw SqlError.of(
+                            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                            "cannot replicate from a cluster at version " + server.storageVersion()
+                                    + " into a cluster at version " + standbyVersion
+                                    + ", which is more than one release ahead")
+                    .hint("Upgrade the primary to " + Releases.minSupported(standbyVersion)
+                            + " first.")
                     .toException();
         }
     }

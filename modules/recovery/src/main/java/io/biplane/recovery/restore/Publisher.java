@@ -169,7 +169,11 @@ final class Publisher {
             }
             String database = nameOf(original).database();
             TableDescriptor table = RestoredObjects.rewrite(
-                    RestoredView.in(database, original, metadata.catalog()),
+                    RestoredView.in(
+                            database,
+                            RestoredObjects.withoutMissingSequences(
+                                    original, metadata.catalog(), plan.tables()),
+                            metadata.catalog()),
                     ids,
                     existing,
                     database);

@@ -8,10 +8,13 @@ import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Features;
 import io.biplane.recovery.collection.Layer;
 import io.biplane.recovery.collection.Selection;
+import io.biplane.recovery.collection.TargetPrivileges;
 import io.biplane.recovery.format.Coverage;
 import io.biplane.recovery.format.Metadata;
+import io.biplane.recovery.storage.ImplicitAccess;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.version.Releases;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Query;
@@ -44,8 +47,14 @@ public final class RestorePlanner {
     private final ControlContext context;
     private final BackupStatement.Restore statement;
     private final RestorePlan.Unit unit;
+    private final Optional<KvTransaction> open;
 
-    public RestorePlanner(ControlContext context, BackupStatement.Restore statement) {
+    /** @param open the session's transaction, which then creates the job */
+    public RestorePlanner(
+            ControlContext context,
+            BackupStatement.Restore statement,
+            Optional<KvTransaction> open) {
+        this.open = open;
         this.context = context;
         this.statement = statement;
         this.unit = unit(statement.targets());
@@ -78,7 +87,16 @@ public final class RestorePlanner {
             SettingRules.checkSchemaChange(
                     context.server().tenant().isSystem(), context.server().settings());
         }
-        return BackupCollection.open(statement.collection(), context)
+        if (unit == RestorePlan.Unit.CLUSTER
+                && !context.server().version().isAtLeast(context.server().binary())) {
+            throw refusal(
+                    "cluster restore is not allowed during the upgrade from version "
+                            + context.server().version() + " to "
+                            + context.server().binary(),
+                    "Finalize the upgrade, or use RESTORE DATABASE or RESTORE TABLE.");
+        }
+        return ImplicitAccess.check(statement.collection(), context)
+                .andThen(() -> BackupCollection.open(statement.collection(), context))
                 .flatMap(collection -> RestorePoint.find(collection, statement.subdirectory(), asOf)
                         .flatMap(point -> start(jobId, path, collection, point)));
     }
@@ -96,12 +114,18 @@ public final class RestorePlanner {
                 select(metadata.catalog(), coverage, path),
                 metadata.catalog());
         RestoredObjects.checkComplete(metadata.catalog(), plan.tables());
+        RestoredObjects.checkSequences(
+                metadata.catalog(), plan.tables(), statement.skipsMissingSequences());
         if (!statement.skipsMissingForeignKeys()) {
             RestoredKeys.checkComplete(metadata.catalog(), plan.tables());
         }
         String description = Unparser.unparse(
                 statement.from("/" + point.chain().full().folder(), collection.uri()));
-        return Transactions.run(
+        Promise<Unit> allowed = unit == RestorePlan.Unit.TABLES
+                ? TargetPrivileges.checkRestoreInto(context, plan.databases().values())
+                : Promise.done();
+        return allowed.andThen(() -> Transactions.runIn(
+                open,
                 context.kv(),
                 transaction -> admit(transaction, plan, metadata, coverage).map(admitted -> {
                     new Jobs(context)
@@ -110,7 +134,7 @@ public final class RestorePlanner {
                                     jobId,
                                     new JobSpec(RestoreJob.NAME, description, admitted.encode()));
                     return Unit.UNIT;
-                }));
+                })));
     }
 
     /** Checks that the names are free, and reserves that of a new virtual cluster. */
@@ -141,6 +165,13 @@ public final class RestorePlanner {
                     "backup " + layer.folder() + " from version " + written
                             + " is newer than current version " + own,
                     "Upgrade this cluster, and finalize the upgrade.");
+        }
+        ClusterVersion oldest = Releases.minSupported(own);
+        if (!written.isAtLeast(oldest)) {
+            throw refusal(
+                    "backup " + layer.folder() + " from version " + written
+                            + " is older than the minimum restorable version " + oldest,
+                    "Restore it into a cluster at version " + written + ", and upgrade that.");
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 
 /** The links among restored tables, views, sequences, types and schemas. */
 @NullMarked
@@ -40,6 +41,52 @@ final class RestoredObjects {
                 }
             }
         }
+    }
+
+    /**
+     * Fails if a view, or unless they are skipped a default, calls a sequence outside {@code ids}.
+     */
+    static void checkSequences(CatalogSnapshot backup, Set<Long> ids, boolean skipsDefaults) {
+        for (long id : ids) {
+            TableDescriptor object = backup.table(id).orElseThrow();
+            Stream.concat(
+                            object.info().view().map(ViewDefinition::sql).stream(),
+                            object.columns().stream()
+                                    .filter(_ -> !skipsDefaults)
+                                    .flatMap(column -> column.defaultSql().stream()))
+                    .flatMap(sql -> missingSequence(sql, backup, ids).stream())
+                    .findFirst()
+                    .ifPresent(sequence -> {
+                        throw SqlError.of(
+                                        SqlState.UNCATEGORIZED,
+                                        "cannot restore table \"" + object.name()
+                                                + "\" without referenced sequence \""
+                                                + sequence.table() + "\"")
+                                .hint("Back up and restore both, or drop the table's defaults"
+                                        + " WITH skip_missing_sequences.")
+                                .toException();
+                    });
+        }
+    }
+
+    /** The table without the defaults that call a sequence outside {@code ids}. */
+    static TableDescriptor withoutMissingSequences(
+            TableDescriptor table, CatalogSnapshot backup, Set<Long> ids) {
+        return table.toBuilder()
+                .columns(table.columns().stream()
+                        .map(column -> column.withDefault(column.defaultSql()
+                                .filter(sql -> missingSequence(sql, backup, ids).isEmpty())))
+                        .toList())
+                .build();
+    }
+
+    private static Optional<QualifiedName> missingSequence(
+            String sql, CatalogSnapshot backup, Set<Long> ids) {
+        return SequenceNames.in(sql).stream()
+                .filter(name -> backup.table(name)
+                        .filter(found -> ids.contains(found.id()))
+                        .isEmpty())
+                .findFirst();
     }
 
     /**

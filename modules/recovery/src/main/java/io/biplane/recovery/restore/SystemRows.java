@@ -120,7 +120,9 @@ final class SystemRows {
 
     /** The user may lose roles, unless it is root, whose roles do not matter. */
     private static UserRow replacing(UserRow before, String name, UserRow restored) {
-        UserRow row = before.withCredential(restored.credential()).with(restored.privileges());
+        UserRow row = before.withCredential(restored.credential())
+                .with(restored.privileges())
+                .with(restored.options());
         return name.equals(UserRecord.ROOT) ? row : row.revised();
     }
 

@@ -8,6 +8,7 @@ import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.restore.RestoreJob;
 import io.biplane.recovery.restore.RestorePlanner;
+import io.biplane.recovery.storage.ImplicitAccess;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
@@ -72,6 +73,7 @@ final class BackupStatements {
                 .flatMap(may -> may
                         ? Promise.done()
                         : SystemPrivileges.require(context, SystemPrivilege.BACKUP))
+                .andThen(() -> ImplicitAccess.check(collection, context))
                 .flatMap(allowed -> BackupCollection.open(collection, context));
     }
 
@@ -84,10 +86,11 @@ final class BackupStatements {
         BackupPlanner planner = new BackupPlanner(context);
         long id = jobs.newId();
         return planner.plan(statement, session.path(), end)
-                .flatMap(planned -> Transactions.run(context.kv(), transaction -> {
-                    planner.create(transaction, id, planned, 0);
-                    return Promise.done();
-                }))
+                .flatMap(planned ->
+                        Transactions.runIn(session.transaction(), context.kv(), transaction -> {
+                            planner.create(transaction, id, planned, 0);
+                            return Promise.done();
+                        }))
                 .then(created -> jobs.notifyServers())
                 .flatMap(created -> statement.isDetached()
                         ? Promise.ready(detached(id))
@@ -102,7 +105,7 @@ final class BackupStatements {
                 context.server().tenant().isSystem() && statement.targets().isCluster()
                         ? CoordinatorPort.RefreshSystem.INSTANCE
                         : CoordinatorPort.RefreshOwn.INSTANCE;
-        return new RestorePlanner(context, statement)
+        return new RestorePlanner(context, statement, session.transaction())
                 .start(id, session.path(), statement.asOf().map(session::anyTime))
                 .then(created -> jobs.notifyServers())
                 .flatMap(created -> statement.isDetached()

@@ -26,6 +26,7 @@ import io.biplane.sqlserver.system.Transactions;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,7 @@ final class ScheduleCreation {
     private final Optional<Cron> fullRecurrence;
 
     private final ScheduleSpec.Overlap onPreviousRunning;
+    private final ScheduleSpec.OnFailure onFailure;
     private final long firstRunAtNanos;
 
     /** Fails on an invalid recurrence or option. */
@@ -79,8 +81,18 @@ final class ScheduleCreation {
         this.onPreviousRunning = statement
                 .options()
                 .onPreviousRunning()
-                .map(value -> parsed(value, ScheduleCreation::overlap))
+                .map(value -> parsed(
+                        value,
+                        text -> policy(ScheduleSpec.Overlap.values(), "on_previous_running", text)))
                 .orElse(ScheduleSpec.Overlap.WAIT);
+        this.onFailure = statement
+                .options()
+                .onExecutionFailure()
+                .map(value -> parsed(
+                        value,
+                        text -> policy(
+                                ScheduleSpec.OnFailure.values(), "on_execution_failure", text)))
+                .orElse(ScheduleSpec.OnFailure.RESCHEDULE);
         // Incrementals should not wait for days because of a recurrence that the user did not
         // choose.
         boolean startsNow = statement.fullRecurrence().isEmpty() && fullRecurrence.isPresent();
@@ -119,15 +131,18 @@ final class ScheduleCreation {
                 : Optional.empty();
     }
 
-    private static ScheduleSpec.Overlap overlap(String text) {
-        return Stream.of(ScheduleSpec.Overlap.values())
-                .filter(policy -> policy.name().equalsIgnoreCase(text))
-                .findFirst()
-                .orElseThrow(
-                        () -> new SqlException(
-                                SqlState.INVALID_PARAMETER_VALUE,
-                                "\"" + text
-                                        + "\" is not a valid on_previous_running; valid values are [start|skip|wait]"));
+    private static <T extends Enum<T>> T policy(T[] all, String option, String text) {
+        List<String> names = Stream.of(all)
+                .map(policy -> policy.name().toLowerCase(Locale.ROOT))
+                .toList();
+        int index = names.indexOf(text.toLowerCase(Locale.ROOT));
+        if (index < 0) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "\"" + text + "\" is not a valid " + option + "; valid values are ["
+                            + String.join("|", names) + "]");
+        }
+        return all[index];
     }
 
     /** A time in the past means now. */
@@ -197,7 +212,8 @@ final class ScheduleCreation {
                                 command(Optional.empty(), uri),
                                 fullRecurrence.orElse(recurrence),
                                 onPreviousRunning,
-                                incrementalId),
+                                incrementalId,
+                                onFailure),
                         "")
                 .dueAt(firstRunAtNanos, "");
         if (fullRecurrence.isEmpty()) {
@@ -213,7 +229,8 @@ final class ScheduleCreation {
                 command(Optional.of(BackupStatement.LATEST), uri),
                 recurrence,
                 serial,
-                fullId);
+                fullId,
+                onFailure);
         return List.of(record(incrementalId, incrementals, WAITING), full);
     }
 

@@ -99,7 +99,8 @@ public final class ExternalConnections {
                     .hint("Give the URI of the storage itself, such as 's3://bucket/path'.")
                     .toException();
         }
-        return Folder.open(uri, context)
+        return ImplicitAccess.check(uri.text(), context)
+                .andThen(() -> Folder.open(uri, context))
                 .flatMap(storage -> storage.read("connection-check"))
                 .map(reached -> uri.toString());
     }

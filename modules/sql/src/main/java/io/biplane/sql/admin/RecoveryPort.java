@@ -8,11 +8,13 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.SqlType;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A session's access to backups, their storage and their schedules. */
 @NullMarked
@@ -22,6 +24,9 @@ public interface RecoveryPort {
     interface Session {
         /** Where unqualified names are looked up. */
         SearchPath path();
+
+        /** The open transaction, as of a new statement. */
+        Optional<KvTransaction> transaction();
 
         /** The time after AS OF SYSTEM TIME; fails if it is in the future. */
         Timestamp pastTime(Expr clause);

@@ -15,6 +15,11 @@ public sealed interface BackupStatement extends RecoveryStatement {
     /** In place of a subdirectory: the full backup that was completed last. */
     String LATEST = "LATEST";
 
+    /** Whether it only creates a job, which it can do in a transaction. */
+    default boolean isDetached() {
+        return false;
+    }
+
     /** What is backed up or restored. */
     sealed interface Targets {
         /** Whether it is a whole cluster, with its users, zones and settings. */
@@ -69,6 +74,12 @@ public sealed interface BackupStatement extends RecoveryStatement {
             return targets.with(SystemPrivilege.BACKUP);
         }
 
+        /** Databases and tables need privileges of their own. */
+        @Override
+        public boolean isForAnyUser() {
+            return !targets.isCluster();
+        }
+
         @Override
         public String tag() {
             return "BACKUP";
@@ -97,12 +108,19 @@ public sealed interface BackupStatement extends RecoveryStatement {
             Optional<Expr> asOf,
             Optional<Name> newName,
             boolean skipsMissingForeignKeys,
+            boolean skipsMissingSequences,
             boolean isDetached)
             implements BackupStatement {
 
         @Override
         public List<SystemPrivilege> privileges() {
             return targets.with(SystemPrivilege.RESTORE);
+        }
+
+        /** Tables need a privilege on the database that takes them. */
+        @Override
+        public boolean isForAnyUser() {
+            return targets instanceof Tables;
         }
 
         @Override
@@ -124,6 +142,7 @@ public sealed interface BackupStatement extends RecoveryStatement {
                     asOf,
                     newName,
                     skipsMissingForeignKeys,
+                    skipsMissingSequences,
                     isDetached);
         }
     }

@@ -27,6 +27,7 @@ public record CreateSchedule(
     public record Options(
             Optional<Name> firstRun,
             Optional<Name> onPreviousRunning,
+            Optional<Name> onExecutionFailure,
             boolean ignoresExistingBackups) {}
 
     @Override

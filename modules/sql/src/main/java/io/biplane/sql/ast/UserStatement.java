@@ -1,10 +1,12 @@
 package io.biplane.sql.ast;
 
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.privilege.RoleOptions;
 import io.biplane.sql.privilege.SystemPrivilege;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
@@ -13,6 +15,7 @@ import java.util.stream.Collectors;
  */
 public sealed interface UserStatement extends ControlStatement
         permits UserStatement.ShowUsers,
+                UserStatement.ShowMembers,
                 UserStatement.CreateUser,
                 UserStatement.AlterUser,
                 UserStatement.DropUser,
@@ -57,6 +60,30 @@ public sealed interface UserStatement extends ControlStatement
         }
     }
 
+    /** {@code SHOW GRANTS ON ROLE [role, …] [FOR member, …]}; an empty list means all. */
+    record ShowMembers(List<Name> roles, List<Name> members) implements UserStatement {
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.VIEWSYSTEMDATA);
+        }
+
+        @Override
+        public String tag() {
+            return ControlChecks.SHOW;
+        }
+
+        @Override
+        public boolean isChange() {
+            return false;
+        }
+
+        @Override
+        public String text(Quoting quoting) {
+            return ("SHOW GRANTS ON ROLE " + listed(roles, quoting)).strip()
+                    + (members.isEmpty() ? "" : " FOR " + listed(members, quoting));
+        }
+    }
+
     /**
      * A password as written, or a verifier of one.
      *
@@ -74,13 +101,30 @@ public sealed interface UserStatement extends ControlStatement
      * What a user may be given.
      *
      * @param canLogin empty if nothing is said
+     * @param others the changes of {@link RoleOptions}
      */
-    record Options(Optional<Password> password, Optional<Boolean> canLogin) {
+    record Options(
+            Optional<Password> password,
+            Optional<Boolean> canLogin,
+            SortedMap<String, Optional<String>> others) {
+        private static String text(String name, Optional<String> value, Quoting quoting) {
+            if (name.equals(RoleOptions.VALID_UNTIL)) {
+                return " " + name + " " + value.map(quoting::literal).orElse("NULL");
+            }
+            return " "
+                    + (value.isPresent()
+                            ? name
+                            : name.startsWith("NO") ? name.substring(2) : "NO" + name);
+        }
+
         private String text(Quoting quoting) {
             return password.map(given -> " PASSWORD "
                                     + given.text().map(quoting::literal).orElse("NULL"))
                             .orElse("")
-                    + canLogin.map(can -> can ? " LOGIN" : " NOLOGIN").orElse("");
+                    + canLogin.map(can -> can ? " LOGIN" : " NOLOGIN").orElse("")
+                    + others.entrySet().stream()
+                            .map(one -> text(one.getKey(), one.getValue(), quoting))
+                            .collect(Collectors.joining());
         }
     }
 
@@ -90,6 +134,11 @@ public sealed interface UserStatement extends ControlStatement
      * @param options a role cannot log in unless it is said
      */
     record CreateUser(boolean isIfNotExists, Name name, Options options) implements UserStatement {
+        @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.CREATEROLE);
+        }
+
         @Override
         public String tag() {
             return "CREATE ROLE";
@@ -105,6 +154,11 @@ public sealed interface UserStatement extends ControlStatement
     /** {@code ALTER USER [IF EXISTS] name …}. */
     record AlterUser(boolean isIfExists, Name name, Options options) implements UserStatement {
         @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.CREATEROLE);
+        }
+
+        @Override
         public String tag() {
             return "ALTER ROLE";
         }
@@ -119,6 +173,11 @@ public sealed interface UserStatement extends ControlStatement
     /** {@code DROP USER [IF EXISTS] name, …}. */
     record DropUser(boolean isIfExists, List<Name> names) implements UserStatement {
         @Override
+        public List<SystemPrivilege> privileges() {
+            return List.of(SystemPrivilege.CREATEROLE);
+        }
+
+        @Override
         public String tag() {
             return "DROP ROLE";
         }
@@ -129,9 +188,19 @@ public sealed interface UserStatement extends ControlStatement
         }
     }
 
-    /** {@code GRANT role, … TO user, …} and {@code REVOKE role, … FROM user, …}. */
-    record ChangeMembers(boolean isGrant, List<Name> roles, List<Name> members)
+    /**
+     * {@code GRANT role, … TO user, …} and {@code REVOKE role, … FROM user, …}.
+     *
+     * @param hasOption WITH ADMIN OPTION in a grant, ADMIN OPTION FOR in a revocation
+     */
+    record ChangeMembers(boolean isGrant, List<Name> roles, List<Name> members, boolean hasOption)
             implements UserStatement {
+        /** It needs the admin option on each role. */
+        @Override
+        public boolean isForAnyUser() {
+            return true;
+        }
+
         @Override
         public String tag() {
             return isGrant ? "GRANT ROLE" : "REVOKE ROLE";
@@ -139,10 +208,11 @@ public sealed interface UserStatement extends ControlStatement
 
         @Override
         public String text(Quoting quoting) {
-            return (isGrant ? "GRANT " : "REVOKE ")
+            return (isGrant ? "GRANT " : hasOption ? "REVOKE ADMIN OPTION FOR " : "REVOKE ")
                     + listed(roles, quoting)
                     + (isGrant ? " TO " : " FROM ")
-                    + listed(members, quoting);
+                    + listed(members, quoting)
+                    + (isGrant && hasOption ? " WITH ADMIN OPTION" : "");
         }
     }
 

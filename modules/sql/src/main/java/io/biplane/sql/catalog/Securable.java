@@ -3,13 +3,17 @@ package io.biplane.sql.catalog;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.Acl;
+import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.ObjectKind;
 import io.biplane.sql.privilege.ObjectPrivilege;
 import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.privilege.PrivilegeSet;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,6 +26,16 @@ import java.util.stream.Stream;
 public record Securable(
         ObjectKind kind, DatabaseDescriptor database, Optional<TableDescriptor> table) {
     public static final String SCHEMA = "public";
+
+    /**
+     * The grants of a type that has none stored. That of admin cannot be revoked, so a type that
+     * has lost the other one still has some.
+     */
+    private static final Map<String, PrivilegeSet> OF_NEW_TYPE = Acl.OF_ROOT
+            .with(Collections.singletonMap(Principal.ADMIN.name(), PrivilegeSet.EVERYTHING))
+            .with(Collections.singletonMap(
+                    GrantChange.PUBLIC, PrivilegeSet.of(List.of("USAGE"), false)))
+            .grants();
 
     public static Securable of(DatabaseDescriptor database) {
         return new Securable(ObjectKind.DATABASE, database, Optional.empty());
@@ -51,7 +65,10 @@ public record Securable(
 
     public Acl acl() {
         if (table.isPresent()) {
-            return table.get().acl();
+            Acl stored = table.get().acl();
+            return kind == ObjectKind.TYPE && stored.grants().isEmpty()
+                    ? stored.with(OF_NEW_TYPE)
+                    : stored;
         }
         return kind == ObjectKind.DATABASE
                 ? database.access().database()

@@ -5,6 +5,7 @@ import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.DatabaseAccess;
+import io.biplane.sql.privilege.ObjectKind;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.types.Null;
@@ -46,8 +47,9 @@ public final class PrivilegeListing {
             }
         }
         List<String> names = show.target()
-                .map(target ->
-                        PATH.subList(0, Math.min(PATH.size(), target.kind().ordinal() + 1)))
+                .map(target -> target.kind() == ObjectKind.TYPE
+                        ? List.of("database_name", "schema_name", "type_name")
+                        : PATH.subList(0, Math.min(PATH.size(), target.kind().ordinal() + 1)))
                 .orElse(List.of("database_name", "schema_name", "object_name", "object_type"));
         return table(
                 names.stream().map(name -> new Output(name, SqlType.STRING)).toList());

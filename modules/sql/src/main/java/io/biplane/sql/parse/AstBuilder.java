@@ -140,6 +140,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.ClusterSettingContext setting) {
             return ControlBuilder.clusterSetting(setting);
         }
+        if (kind instanceof BiplaneSqlParser.RoleGrantsContext grants) {
+            return UserBuilder.members(grants);
+        }
         if (kind instanceof BiplaneSqlParser.UserStatementContext users) {
             return UserBuilder.statement(users);
         }

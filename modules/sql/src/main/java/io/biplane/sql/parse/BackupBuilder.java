@@ -49,7 +49,8 @@ final class BackupBuilder {
                                         ? Stream.of(BackupOptions.DETACHED)
                                         : Stream.of(
                                                 BackupOptions.DETACHED,
-                                                BackupOptions.SKIP_MISSING_FOREIGN_KEYS))
+                                                BackupOptions.SKIP_MISSING_FOREIGN_KEYS,
+                                                BackupOptions.SKIP_MISSING_SEQUENCES))
                         .toList());
         Optional<Name> newName = renaming.flatMap(options::name);
         if (newName.isPresent()
@@ -68,6 +69,7 @@ final class BackupBuilder {
                         .map(clause -> AsOfClauses.time(clause, exprs)),
                 newName,
                 options.isOn(BackupOptions.SKIP_MISSING_FOREIGN_KEYS),
+                options.isOn(BackupOptions.SKIP_MISSING_SEQUENCES),
                 options.isOn(BackupOptions.DETACHED));
     }
 

@@ -20,6 +20,7 @@ final class BackupOptions {
     static final String CHECK_FILES = "check_files";
     static final String INTO_DB = "into_db";
     static final String SKIP_MISSING_FOREIGN_KEYS = "skip_missing_foreign_keys";
+    static final String SKIP_MISSING_SEQUENCES = "skip_missing_sequences";
     static final String NEW_DB_NAME = "new_db_name";
     static final String VIRTUAL_CLUSTER_NAME = "virtual_cluster_name";
 
@@ -31,13 +32,11 @@ final class BackupOptions {
             "include_all_virtual_clusters",
             "incremental_location",
             "kms",
-            "on_execution_failure",
             "privileges",
             "remove_regions",
             "schema_only",
             "skip_localities_check",
             "skip_missing_sequence_owners",
-            "skip_missing_sequences",
             "skip_missing_udfs",
             "skip_missing_views",
             "verify_backup_table_data",

@@ -40,6 +40,9 @@ final class BackupUnparser {
                                 flag(
                                         BackupOptions.SKIP_MISSING_FOREIGN_KEYS,
                                         restore.skipsMissingForeignKeys()),
+                                flag(
+                                        BackupOptions.SKIP_MISSING_SEQUENCES,
+                                        restore.skipsMissingSequences()),
                                 flag(BackupOptions.DETACHED, restore.isDetached()));
             }
             case BackupStatement.ShowBackups(String collection) ->

@@ -94,6 +94,9 @@ final class GrantSyntax {
     }
 
     private static PrivilegeStatement.Target target(BiplaneSqlParser.GrantTargetContext context) {
+        if (context.typeTarget() != null) {
+            return named(ObjectKind.TYPE, context.typeTarget().tableName(), false);
+        }
         if (context.DATABASE() != null) {
             return databases(context.name());
         }

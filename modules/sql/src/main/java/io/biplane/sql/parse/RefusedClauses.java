@@ -55,11 +55,6 @@ final class RefusedClauses implements ParseTreeListener {
             case BiplaneSqlParser.RULE_clockFunction -> "this date or time function";
             // Backups and roles
             case BiplaneSqlParser.RULE_backupDetail -> "this form of SHOW BACKUP";
-            case BiplaneSqlParser.RULE_roleOption -> "this role option";
-            case BiplaneSqlParser.RULE_adminOption -> "WITH ADMIN OPTION";
-            case BiplaneSqlParser.RULE_adminOptionFor -> "ADMIN OPTION FOR";
-            case BiplaneSqlParser.RULE_roleGrants -> "SHOW GRANTS ON ROLE";
-            case BiplaneSqlParser.RULE_typeTarget -> "a privilege on a type";
             case BiplaneSqlParser.RULE_connectionTarget -> "a privilege on an external connection";
             // Queries and sessions
             case BiplaneSqlParser.RULE_columnCollation -> "a collation";

@@ -17,6 +17,7 @@ import java.util.Optional;
 final class ScheduleSyntax {
     private static final String FIRST_RUN = "first_run";
     private static final String ON_PREVIOUS_RUNNING = "on_previous_running";
+    private static final String ON_EXECUTION_FAILURE = "on_execution_failure";
     private static final String IGNORE_EXISTING_BACKUPS = "ignore_existing_backups";
 
     private ScheduleSyntax() {}
@@ -44,7 +45,11 @@ final class ScheduleSyntax {
         BackupOptions options = new BackupOptions(
                 context.backupOption(),
                 "CREATE SCHEDULE",
-                List.of(FIRST_RUN, ON_PREVIOUS_RUNNING, IGNORE_EXISTING_BACKUPS));
+                List.of(
+                        FIRST_RUN,
+                        ON_PREVIOUS_RUNNING,
+                        ON_EXECUTION_FAILURE,
+                        IGNORE_EXISTING_BACKUPS));
         return new CreateSchedule(
                 context.EXISTS() != null,
                 Optional.ofNullable(context.labelText)
@@ -56,6 +61,7 @@ final class ScheduleSyntax {
                 new CreateSchedule.Options(
                         options.name(FIRST_RUN),
                         options.name(ON_PREVIOUS_RUNNING),
+                        options.name(ON_EXECUTION_FAILURE),
                         options.isOn(IGNORE_EXISTING_BACKUPS)));
     }
 
@@ -71,6 +77,9 @@ final class ScheduleSyntax {
         create.options()
                 .onPreviousRunning()
                 .ifPresent(value -> options.add(ON_PREVIOUS_RUNNING + " = " + quoted(value)));
+        create.options()
+                .onExecutionFailure()
+                .ifPresent(value -> options.add(ON_EXECUTION_FAILURE + " = " + quoted(value)));
         if (create.options().ignoresExistingBackups()) {
             options.add(IGNORE_EXISTING_BACKUPS);
         }

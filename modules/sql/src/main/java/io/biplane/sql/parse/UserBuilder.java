@@ -2,11 +2,20 @@ package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.UserStatement;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.privilege.RoleOptions;
+import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.TimestampText;
+
+import org.antlr.v4.runtime.ParserRuleContext;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Parse trees of statements on users and roles to {@link UserStatement}. */
 final class UserBuilder {
@@ -17,10 +26,17 @@ final class UserBuilder {
             return UserStatement.ShowUsers.INSTANCE;
         }
         if (context.roles() != null) {
+            ParserRuleContext option = context.adminOption() != null
+                    ? context.adminOption()
+                    : context.adminOptionFor();
+            if (option != null && !option.getText().matches("(?i)(with)?adminoption(for)?")) {
+                throw SqlParser.syntaxError(option.getStart());
+            }
             return new UserStatement.ChangeMembers(
                     context.GRANT() != null,
                     names(context.roles().name()),
-                    names(context.members().name()));
+                    names(context.members().name()),
+                    option != null);
         }
         List<Name> names = names(context.name());
         boolean isConditional = context.IF() != null;
@@ -36,8 +52,15 @@ final class UserBuilder {
                 isConditional,
                 names.get(0),
                 isRole
-                        ? new UserStatement.Options(options.password(), Optional.of(false))
+                        ? new UserStatement.Options(
+                                options.password(), Optional.of(false), options.others())
                         : options);
+    }
+
+    static UserStatement members(BiplaneSqlParser.RoleGrantsContext context) {
+        return new UserStatement.ShowMembers(
+                context.roles() == null ? List.of() : names(context.roles().name()),
+                context.members() == null ? List.of() : names(context.members().name()));
     }
 
     private static List<Name> names(List<BiplaneSqlParser.NameContext> names) {
@@ -48,13 +71,19 @@ final class UserBuilder {
             List<BiplaneSqlParser.UserOptionContext> contexts) {
         Optional<UserStatement.Password> password = Optional.empty();
         Optional<Boolean> canLogin = Optional.empty();
+        TreeMap<String, Optional<String>> others = new TreeMap<>();
         for (BiplaneSqlParser.UserOptionContext option : contexts) {
+            if (option.roleOption() != null) {
+                Map.Entry<String, Optional<String>> change = change(option.roleOption());
+                if (others.containsKey(change.getKey())) {
+                    throw conflict(option);
+                }
+                others.put(change.getKey(), change.getValue());
+                continue;
+            }
             boolean isPassword = option.PASSWORD() != null;
             if (isPassword ? password.isPresent() : canLogin.isPresent()) {
-                throw new SqlException(
-                        SqlState.SYNTAX_ERROR,
-                        "conflicting or redundant options",
-                        Names.position(option));
+                throw conflict(option);
             }
             if (isPassword) {
                 password = Optional.of(new UserStatement.Password(
@@ -63,6 +92,37 @@ final class UserBuilder {
                 canLogin = Optional.of(option.LOGIN() != null);
             }
         }
-        return new UserStatement.Options(password, canLogin);
+        return new UserStatement.Options(password, canLogin, others);
+    }
+
+    private static SqlException conflict(ParserRuleContext option) {
+        return new SqlException(
+                SqlState.SYNTAX_ERROR, "conflicting or redundant options", Names.position(option));
+    }
+
+    private static Map.Entry<String, Optional<String>> change(
+            BiplaneSqlParser.RoleOptionContext option) {
+        String word = option.word.getText().toUpperCase(Locale.ROOT);
+        if (word.equals("VALID") && option.UNTIL() != null) {
+            return Map.entry(
+                    RoleOptions.VALID_UNTIL,
+                    Optional.ofNullable(option.string())
+                            .map(time -> (Long) Kind.TIMESTAMPTZ.parse(Names.string(time)))
+                            .map(micros -> TimestampText.format(micros, true)));
+        }
+        boolean isNo = word.startsWith("NO");
+        String name = isNo ? word.substring(2) : word;
+        if (option.getChildCount() == 1 && name.equals("SQLLOGIN")) {
+            return Map.entry(RoleOptions.NO_SQL_LOGIN, Optional.of("").filter(_ -> isNo));
+        }
+        if (option.getChildCount() == 1 && RoleOptions.FLAGS.contains(name)) {
+            return Map.entry(name, Optional.of("").filter(_ -> !isNo));
+        }
+        throw SqlError.unsupported(
+                        "the role option " + word,
+                        "Use GRANT admin, GRANT SYSTEM, or one of PASSWORD, LOGIN, SQLLOGIN, VALID UNTIL, "
+                                + String.join(", ", RoleOptions.FLAGS) + ".",
+                        Names.position(option))
+                .toException();
     }
 }

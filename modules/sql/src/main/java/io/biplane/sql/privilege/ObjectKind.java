@@ -11,7 +11,6 @@ public enum ObjectKind {
     /** Also a view. */
     TABLE("relation"),
     SEQUENCE("sequence"),
-    /** It has an owner only: everyone may use it. */
     TYPE("type");
 
     private final String noun;

@@ -1,12 +1,14 @@
 package io.biplane.sql.privilege;
 
-/** A privilege on a database, schema, table, view or sequence. */
+/** A privilege on a database, schema, table, view, sequence or type. */
 public enum ObjectPrivilege {
+    BACKUP,
     CONNECT,
     CREATE,
     DELETE,
     DROP,
     INSERT,
+    RESTORE,
     SELECT,
     UPDATE,
     USAGE,
@@ -14,12 +16,13 @@ public enum ObjectPrivilege {
 
     boolean appliesTo(ObjectKind kind) {
         return switch (this) {
-            case CONNECT -> kind == ObjectKind.DATABASE;
+            case BACKUP -> kind == ObjectKind.DATABASE || kind == ObjectKind.TABLE;
+            case CONNECT, RESTORE -> kind == ObjectKind.DATABASE;
             case CREATE -> kind != ObjectKind.TYPE;
             case DELETE, INSERT -> kind == ObjectKind.TABLE;
             case SELECT, UPDATE -> kind == ObjectKind.TABLE || kind == ObjectKind.SEQUENCE;
             case DROP, ZONECONFIG -> kind != ObjectKind.SCHEMA && kind != ObjectKind.TYPE;
-            case USAGE -> kind == ObjectKind.SCHEMA || kind == ObjectKind.SEQUENCE;
+            case USAGE -> kind != ObjectKind.DATABASE && kind != ObjectKind.TABLE;
         };
     }
 }

@@ -8,6 +8,7 @@ import static io.biplane.sql.privilege.ObjectPrivilege.USAGE;
 import static io.biplane.sql.privilege.ObjectPrivilege.ZONECONFIG;
 
 import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
@@ -35,6 +36,7 @@ import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.ObjectPrivilege;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.style.TextSettings;
+import io.biplane.sql.typing.TypeNames;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -126,6 +128,7 @@ record ObjectRules(
             case Statement.CreateTable create -> {
                 checkCreate(create.name());
                 checkReferences(create.constraints());
+                create.columns().forEach(column -> checkType(column.type()));
             }
             case Statement.DropTable drop -> checkDrop(ObjectType.TABLE, drop.names());
             case ObjectStatement object -> check(object);
@@ -170,7 +173,9 @@ record ObjectRules(
                 switch (action) {
                     case TableChange.AddColumn add -> {
                         checkReferences(add.constraints());
+                        checkType(add.column().type());
                     }
+                    case TableChange.SetType set -> checkType(set.type());
                     case TableChange.AddConstraint add ->
                         checkReferences(List.of(add.constraint()));
                     case TableChange.DropColumn _,
@@ -179,13 +184,21 @@ record ObjectRules(
                             TableChange.SetProperty _,
                             TableChange.SetNotNull _,
                             TableChange.DropNotNull _,
-                            TableChange.SetType _,
                             TableChange.DropConstraint _,
                             TableChange.RenameConstraint _,
                             TableChange.ValidateConstraint _ -> {}
                 }
             }
         }
+    }
+
+    /** A column of an enum needs USAGE on it. */
+    private void checkType(Expr.TypeName name) {
+        Views.types(catalog, path)
+                .find(name.name())
+                .filter(_ -> !TypeNames.isBuiltIn(name))
+                .flatMap(kind -> catalog.table(kind.id()))
+                .ifPresent(type -> require(type, USAGE));
     }
 
     private void check(ObjectStatement statement) {

@@ -3,6 +3,7 @@ package io.biplane.sql.session;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement;
+import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -68,9 +69,11 @@ record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean rea
         if (!table.isSystem() || FOR_PRODUCTION.contains(table.name())) {
             return false;
         }
-        String schema = CatalogTables.schemaOf(table);
+        String schema = CatalogTables.schemaOf(table)
+                .replace(Securable.SCHEMA, CatalogTables.SYSTEM_DATABASE);
         return INTERNAL_SCHEMAS.contains(schema)
                 && (request.path().schemas().contains(schema)
+                        || request.path().database().equals(schema)
                         || Pattern.compile("(?i)\\b" + schema + "\\W+(public\\W+)?" + table.name())
                                 .matcher(request.sql())
                                 .find());

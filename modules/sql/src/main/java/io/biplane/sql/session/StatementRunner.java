@@ -6,6 +6,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
@@ -545,7 +546,10 @@ final class StatementRunner {
     }
 
     private Promise<StatementResult> recovery(RecoveryStatement statement, WorkCounters work) {
-        if (statement.isChange()) {
+        boolean joinsTransaction = statement instanceof BackupStatement backup
+                && backup.isDetached()
+                && transaction.open().filter(open -> !open.isReadOnly()).isPresent();
+        if (statement.isChange() && !joinsTransaction) {
             checkAlone(statement.tag());
         }
         RecoveryPort port = controlPlane.recovery();
@@ -553,7 +557,7 @@ final class StatementRunner {
                 .orCancelled(controlPlane.authorize(statement))
                 .flatMap(allowed -> {
                     Promise<ControlReply> running = port.run(statement, new RecoverySession());
-                    return statement.isChange()
+                    return statement.isChange() && !joinsTransaction
                             ? bounds.awaitChange(statement.tag(), running)
                             : bounds.cancellation().orCancelled(running);
                 })
@@ -564,6 +568,11 @@ final class StatementRunner {
         @Override
         public SearchPath path() {
             return view.path();
+        }
+
+        @Override
+        public Optional<KvTransaction> transaction() {
+            return transaction.open().map(_ -> transaction.nextStatement(variables));
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.biplane.sqlserver.control;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.privilege.RoleOptions;
 import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.record.UserRecord;
 
@@ -80,9 +81,12 @@ public final class AuthenticationRules {
             SettingsSnapshot settings,
             Map<String, UserRecord> users,
             String name,
-            boolean isLocal) {
+            boolean isLocal,
+            long wallNanos) {
         UserRecord user = users.get(name);
-        if (user == null || !user.canLogin()) {
+        if (user == null
+                || !user.canLogin()
+                || user.options().values().containsKey(RoleOptions.NO_SQL_LOGIN)) {
             return Optional.empty();
         }
         Method method = of(SETTING.in(settings), name, isLocal);
@@ -91,6 +95,7 @@ public final class AuthenticationRules {
             return Optional.of("");
         }
         return Optional.of(user.credential())
+                .filter(_ -> !user.options().isPasswordExpired(wallNanos))
                 .filter(stored ->
                         method != Method.REJECT && ScramVerifier.parse(stored).isPresent());
     }

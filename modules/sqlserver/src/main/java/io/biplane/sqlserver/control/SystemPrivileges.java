@@ -78,7 +78,7 @@ public final class SystemPrivileges {
     }
 
     /** Whether a user may do everything without being looked up. */
-    static boolean isTrusted(String user) {
+    public static boolean isTrusted(String user) {
         return user.equals(UserRecord.ROOT) || user.equals(ControlContext.NODE_USER);
     }
 

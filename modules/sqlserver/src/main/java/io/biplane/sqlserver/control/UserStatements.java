@@ -15,6 +15,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.privilege.GrantChange;
 import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.privilege.RoleOptions;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sql.variable.SessionDefaults;
@@ -37,6 +38,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Carries out statements on users and roles: rows of the virtual cluster's own, which hold
@@ -64,6 +67,12 @@ final class UserStatements {
             case UserStatement.ShowUsers _ ->
                 UserDirectory.read(context.kv(), context.server().tenant())
                         .map(UserStatements::shown);
+            case UserStatement.ShowMembers show ->
+                Transactions.run(
+                                context.kv(),
+                                transaction -> UserDirectory.stored(
+                                        transaction, context.server().tenant()))
+                        .map(stored -> new RoleAdministration(context.user(), stored).shown(show));
             case UserStatement.CreateUser create ->
                 change(context, (rows, stored) -> create(context, rows, stored, create));
             case UserStatement.AlterUser alter ->
@@ -131,7 +140,11 @@ final class UserStatements {
         for (UserRecord user : users.values()) {
             rows.add(new Object[] {
                 user.name(),
-                user.canLogin() ? "" : "NOLOGIN",
+                Stream.concat(
+                                user.options().words().stream(),
+                                Stream.of("NOLOGIN").filter(_ -> !user.canLogin()))
+                        .sorted()
+                        .collect(Collectors.joining(", ")),
                 "{" + String.join(",", user.memberOf()) + "}"
             });
         }
@@ -148,6 +161,7 @@ final class UserStatements {
             KvTransaction rows,
             UserDirectory.Stored stored,
             UserStatement.CreateUser create) {
+        new RoleAdministration(context.user(), stored).checkOptions(create.options(), true);
         Name name = create.name();
         if (stored.users().containsKey(name.text())) {
             if (create.isIfNotExists()) {
@@ -167,7 +181,8 @@ final class UserStatements {
         UserRecord plain = new UserRecord(name.text(), UserRecord.NO_PASSWORD, List.of());
         String id =
                 Long.toHexString(context.server().services().random("user-ids").nextLong());
-        UserRow row = new UserRow(credential(context, create.options(), plain), id);
+        UserRow row = new UserRow(credential(context, create.options(), plain), id)
+                .with(RoleOptions.NONE.after(create.options().others()));
         put(
                 context,
                 rows,
@@ -213,6 +228,9 @@ final class UserStatements {
             KvTransaction rows,
             UserDirectory.Stored stored,
             UserStatement.AlterUser alter) {
+        RoleAdministration rules = new RoleAdministration(context.user(), stored);
+        rules.checkTarget(alter.name(), alter.tag());
+        rules.checkOptions(alter.options(), false);
         Optional<UserRecord> user = find(stored.users(), alter.name(), alter.isIfExists());
         if (user.isEmpty()) {
             return;
@@ -224,11 +242,13 @@ final class UserStatements {
                     alter.name().position());
         }
         String credential = credential(context, alter.options(), user.get());
+        UserRow row = stored.rows().get(user.get().name());
         put(
                 context,
                 rows,
                 user.get().name(),
-                stored.rows().get(user.get().name()).withCredential(credential));
+                row.withCredential(credential)
+                        .with(row.options().after(alter.options().others())));
     }
 
     private static Optional<UserRecord> find(
@@ -300,7 +320,17 @@ final class UserStatements {
                         "role/user " + name.text() + " cannot be dropped",
                         name.position());
             }
+            new RoleAdministration(context.user(), stored).checkTarget(name, drop.tag());
             find(users, name, drop.isIfExists()).ifPresent(user -> {
+                if (!stored.rows().get(user.name()).privileges().isEmpty()) {
+                    throw SqlError.of(
+                                    SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+                                    "role " + user.name()
+                                            + " cannot be dropped because it has system privileges")
+                            .at(name.position())
+                            .hint("Use REVOKE SYSTEM ALL first.")
+                            .toException();
+                }
                 rows.delete(SystemTables.user(tenant, user.name()));
                 user.memberOf()
                         .forEach(role ->
@@ -339,6 +369,7 @@ final class UserStatements {
         TenantId tenant = context.server().tenant();
         for (Name role : change.roles()) {
             find(users, role, false);
+            new RoleAdministration(context.user(), stored).checkMembership(role.text());
             for (Name member : change.members()) {
                 find(users, member, false);
                 if (member.text().equals(role.text())) {
@@ -355,17 +386,23 @@ final class UserStatements {
                             member.position());
                 }
                 if (change.isGrant()) {
+                    boolean hasOption =
+                            change.hasOption() || stored.administers(member.text(), role.text());
                     rows.put(
                             SystemTables.roleMember(tenant, role.text(), member.text()),
-                            RowCodec.encode(""));
+                            RowCodec.encode(hasOption ? UserDirectory.ADMIN_OPTION : ""));
                 } else if (member.text().equals(UserRecord.ROOT)
                         && role.text().equals(UserRecord.ADMIN)) {
                     throw new SqlException(
                             SqlState.INSUFFICIENT_PRIVILEGE,
                             "role/user root must be a member of admin",
                             member.position());
-                } else {
+                } else if (!change.hasOption()) {
                     rows.delete(SystemTables.roleMember(tenant, role.text(), member.text()));
+                } else if (stored.administers(member.text(), role.text())) {
+                    rows.put(
+                            SystemTables.roleMember(tenant, role.text(), member.text()),
+                            RowCodec.encode(""));
                 }
             }
         }

@@ -55,7 +55,7 @@ public final class JobScheduler {
                                 ? Promise.failed(error)
                                 : ifStillDue(
                                         due,
-                                        (transaction, schedule) -> Promise.ready(schedule.advanced(
+                                        (transaction, schedule) -> Promise.ready(schedule.failed(
                                                 jobs.nowNanos(),
                                                 "failed to start a job: " + error.message()))))
                 .onComplete(outcome -> starting.remove(due.id()));

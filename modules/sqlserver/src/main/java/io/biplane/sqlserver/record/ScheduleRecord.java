@@ -55,6 +55,17 @@ public record ScheduleRecord(
         return dueAt(spec.recurrence().nextNanos(nowNanos), newState);
     }
 
+    /**
+     * The schedule after a run has failed. Our choice: a retry waits 5 s, so that it cannot spin.
+     */
+    public ScheduleRecord failed(long nowNanos, String reason) {
+        return switch (spec.onFailure()) {
+            case RETRY -> dueAt(nowNanos + 5_000_000_000L, reason);
+            case RESCHEDULE -> advanced(nowNanos, reason);
+            case PAUSE -> dueAt(nowNanos, reason).paused();
+        };
+    }
+
     public ScheduleRecord withLastJob(long jobId) {
         return new ScheduleRecord(
                 id, spec, owner, createdAtNanos, nextRunAtNanos, state, jobId, payload);

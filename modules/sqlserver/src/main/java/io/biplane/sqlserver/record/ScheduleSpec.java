@@ -16,7 +16,33 @@ public record ScheduleSpec(
         String command,
         Cron recurrence,
         Overlap onPreviousRunning,
-        long partnerId) {
+        long partnerId,
+        OnFailure onFailure) {
+    /** One that waits for its next time after a failure. */
+    public ScheduleSpec(
+            String label,
+            String jobType,
+            String command,
+            Cron recurrence,
+            Overlap onPreviousRunning,
+            long partnerId) {
+        this(
+                label,
+                jobType,
+                command,
+                recurrence,
+                onPreviousRunning,
+                partnerId,
+                OnFailure.RESCHEDULE);
+    }
+
+    /** What a schedule does when its job fails, is cancelled or cannot be started. */
+    public enum OnFailure {
+        RETRY,
+        RESCHEDULE,
+        PAUSE
+    }
+
     /** What a schedule does when it is due and its last job has not finished. */
     public enum Overlap {
         START,

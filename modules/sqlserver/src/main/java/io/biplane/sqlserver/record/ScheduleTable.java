@@ -70,6 +70,8 @@ public final class ScheduleTable {
         Object[] row = stored.row(key, value);
         SystemRows.checkFormat(stored, row[1], FORMAT);
         long nextRunAtNanos = (Long) row[10];
+        // The policy for failures follows that for overlaps, unless it is the default.
+        String[] policies = ((String) row[6]).split(",", -1);
         return new ScheduleRecord(
                 (Long) row[0],
                 new ScheduleSpec(
@@ -77,8 +79,11 @@ public final class ScheduleTable {
                         (String) row[3],
                         (String) row[4],
                         Cron.parse((String) row[5]),
-                        ScheduleSpec.Overlap.valueOf((String) row[6]),
-                        (Long) row[7]),
+                        ScheduleSpec.Overlap.valueOf(policies[0]),
+                        (Long) row[7],
+                        policies.length > 1
+                                ? ScheduleSpec.OnFailure.valueOf(policies[1])
+                                : ScheduleSpec.OnFailure.RESCHEDULE),
                 (String) row[8],
                 (Long) row[9],
                 nextRunAtNanos == PAUSED ? OptionalLong.empty() : OptionalLong.of(nextRunAtNanos),
@@ -117,7 +122,10 @@ public final class ScheduleTable {
             spec.jobType(),
             spec.command(),
             spec.recurrence().toString(),
-            spec.onPreviousRunning().name(),
+            spec.onPreviousRunning().name()
+                    + (spec.onFailure() == ScheduleSpec.OnFailure.RESCHEDULE
+                            ? ""
+                            : "," + spec.onFailure()),
             spec.partnerId(),
             schedule.owner(),
             schedule.createdAtNanos(),

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.record;
 
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.PrivilegeSet;
+import io.biplane.sql.privilege.RoleOptions;
 import io.biplane.sql.variable.SessionDefaults;
 
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  * @param credential what proves it: the text of a verifier, or one of the words below
  * @param memberOf roles that it was granted, by name
  * @param roles these, and all that they belong to in turn
- * @param privileges its system privileges, with those of its roles and of public
+ * @param privileges its system privileges, with those of its options, its roles and public
  * @param revision that of its {@link UserRow}
  * @param defaults those of all users, and its own; none for root
  */
@@ -25,7 +26,8 @@ public record UserRecord(
         List<String> roles,
         PrivilegeSet privileges,
         long revision,
-        SessionDefaults defaults) {
+        SessionDefaults defaults,
+        RoleOptions options) {
     /** Nothing has to be proven: {@code root}, until it has a password. */
     public static final String TRUSTED = "";
     /** It has no password, so nobody can log in as it. */
@@ -46,7 +48,16 @@ public record UserRecord(
 
     /** One whose roles belong to no others. */
     public UserRecord(String name, String credential, List<String> memberOf) {
-        this(name, "", credential, memberOf, memberOf, PrivilegeSet.NONE, 0, SessionDefaults.NONE);
+        this(
+                name,
+                "",
+                credential,
+                memberOf,
+                memberOf,
+                PrivilegeSet.NONE,
+                0,
+                SessionDefaults.NONE,
+                RoleOptions.NONE);
     }
 
     public boolean canLogin() {

@@ -1,6 +1,7 @@
 package io.biplane.sqlserver.record;
 
 import io.biplane.sql.privilege.PrivilegeSet;
+import io.biplane.sql.privilege.RoleOptions;
 import io.biplane.sql.variable.SessionDefaults;
 
 import org.jspecify.annotations.NullMarked;
@@ -21,41 +22,57 @@ public record UserRow(
         String id,
         PrivilegeSet privileges,
         long revision,
-        SessionDefaults defaults) {
+        SessionDefaults defaults,
+        RoleOptions options) {
     private static final int FORMAT = 1;
 
     /** A new user. */
     public UserRow(String credential, String id) {
-        this(credential, id, PrivilegeSet.NONE, 0, SessionDefaults.NONE);
+        this(credential, id, PrivilegeSet.NONE, 0, SessionDefaults.NONE, RoleOptions.NONE);
     }
 
     public UserRow with(PrivilegeSet next) {
-        return new UserRow(credential, id, next, revision, defaults);
+        return new UserRow(credential, id, next, revision, defaults, options);
     }
 
     public UserRow with(SessionDefaults next) {
-        return new UserRow(credential, id, privileges, revision, next);
+        return new UserRow(credential, id, privileges, revision, next, options);
+    }
+
+    public UserRow with(RoleOptions next) {
+        // A revision makes logins read more than the cached credential.
+        return new UserRow(
+                credential,
+                id,
+                privileges,
+                revision + (next.restrictsLogins() ? 1 : 0),
+                defaults,
+                next);
     }
 
     public UserRow withCredential(String next) {
-        return new UserRow(next, id, privileges, revision, defaults);
+        return new UserRow(next, id, privileges, revision, defaults, options);
     }
 
     public UserRow revised() {
-        return new UserRow(credential, id, privileges, revision + 1, defaults);
+        return new UserRow(credential, id, privileges, revision + 1, defaults, options);
     }
 
     public byte[] encode() {
         return RowCodec.encode(
                 FORMAT,
-                privileges.isEmpty() && revision == 0 && defaults.entries().isEmpty()
+                privileges.isEmpty()
+                                && revision == 0
+                                && defaults.entries().isEmpty()
+                                && options.values().isEmpty()
                         ? List.of(credential, id)
                         : List.of(
                                 credential,
                                 id,
                                 privileges.stored(),
                                 Long.toString(revision),
-                                defaults.stored()));
+                                defaults.stored(),
+                                String.join(",", options.words())));
     }
 
     /** Reads a row. That of root, which is never dropped, may have no id. */
@@ -67,7 +84,8 @@ public record UserRow(
                         cells.get(1),
                         PrivilegeSet.parse(cells.get(2)),
                         Long.parseLong(cells.get(3)),
-                        SessionDefaults.parse(cells.size() > 4 ? cells.get(4) : ""))
+                        SessionDefaults.parse(cells.size() > 4 ? cells.get(4) : ""),
+                        RoleOptions.parse(cells.size() > 5 ? cells.get(5) : ""))
                 : new UserRow(cells.get(0), cells.size() > 1 ? cells.get(1) : "");
     }
 }

@@ -121,4 +121,12 @@ public final class Transactions {
         }
         return ControlReply.Done.DONE;
     }
+
+    /** Runs {@code body} in a session's open transaction, or else in one of its own. */
+    public static <T> Promise<T> runIn(
+            Optional<KvTransaction> open,
+            KvConnection kv,
+            Function<KvTransaction, Promise<T>> body) {
+        return open.map(body).orElseGet(() -> run(kv, body));
+    }
 }

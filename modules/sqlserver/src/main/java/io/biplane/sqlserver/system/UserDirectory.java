@@ -10,6 +10,7 @@ import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.variable.SessionDefaults;
 import io.biplane.sqlserver.change.UsersRead;
 import io.biplane.sqlserver.context.ServerView;
+import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;
@@ -22,6 +23,11 @@ import java.util.stream.Stream;
 
 /** Users and roles as the rows of a virtual cluster say. */
 public final class UserDirectory {
+    /**
+     * The value of a row of {@code system.role_members} with the admin option; others are empty.
+     */
+    public static final String ADMIN_OPTION = "admin";
+
     private UserDirectory() {}
 
     /** All of them by name, read in a transaction of its own. */
@@ -52,8 +58,12 @@ public final class UserDirectory {
      *
      * @param rows by name. That of public, which is no user, holds its system privileges.
      * @param roles the roles granted to each member
+     * @param administered those of these grants that have the admin option
      */
-    public record Stored(TreeMap<String, UserRow> rows, TreeMap<String, TreeSet<String>> roles) {
+    public record Stored(
+            TreeMap<String, UserRow> rows,
+            TreeMap<String, TreeSet<String>> roles,
+            List<SystemTables.Membership> administered) {
         public TreeMap<String, UserRecord> users() {
             TreeMap<String, UserRecord> users = new TreeMap<>();
             users.put(
@@ -69,7 +79,7 @@ public final class UserDirectory {
             PrivilegeSet privileges = Stream.concat(all.stream(), Stream.of(GrantChange.PUBLIC))
                     .filter(rows::containsKey)
                     .map(role -> rows.get(role).privileges())
-                    .reduce(row.privileges(), PrivilegeSet::with);
+                    .reduce(row.privileges().with(row.options().privileges()), PrivilegeSet::with);
             return new UserRecord(
                     name,
                     row.id(),
@@ -80,7 +90,14 @@ public final class UserDirectory {
                     row.revision(),
                     name.equals(UserRecord.ROOT)
                             ? SessionDefaults.NONE
-                            : everyone().defaults().overriddenBy(row.defaults()));
+                            : everyone().defaults().overriddenBy(row.defaults()),
+                    row.options());
+        }
+
+        /** Whether a role was granted to the member itself WITH ADMIN OPTION. */
+        public boolean administers(String member, String role) {
+            return administered.contains(new SystemTables.Membership(role, member))
+                    || (member.equals(UserRecord.ROOT) && role.equals(UserRecord.ADMIN));
         }
 
         /** The row of public, which need not be stored. */
@@ -98,15 +115,19 @@ public final class UserDirectory {
     private static Stored stored(
             TenantId tenant, List<ScanPage.Pair> users, List<ScanPage.Pair> members) {
         TreeMap<String, TreeSet<String>> roles = new TreeMap<>();
+        List<SystemTables.Membership> administered = new ArrayList<>();
         members.forEach(row -> {
             SystemTables.Membership member = SystemTables.membershipOf(tenant, row.key());
             roles.computeIfAbsent(member.member(), name -> new TreeSet<>()).add(member.role());
+            if (RowCodec.decodeOne(row.value()).equals(ADMIN_OPTION)) {
+                administered.add(member);
+            }
         });
         roles.computeIfAbsent(UserRecord.ROOT, name -> new TreeSet<>()).add(UserRecord.ADMIN);
         TreeMap<String, UserRow> rows = new TreeMap<>();
         users.forEach(row ->
                 rows.put(SystemTables.userOf(tenant, row.key()), UserRow.decode(row.value())));
-        return new Stored(rows, roles);
+        return new Stored(rows, roles, administered);
     }
 
     /** All roles that a member belongs to, directly or through others. */

@@ -196,7 +196,8 @@ final class ClientSessions {
 
     private ConnectProtocol.Identified asked(
             Map<String, UserRecord> users, String name, boolean isLocal) {
-        String asked = AuthenticationRules.verifier(state.settings(), users, name, isLocal)
+        String asked = AuthenticationRules.verifier(
+                        state.settings(), users, name, isLocal, setup.services().wallNanos())
                 .orElseGet(() -> nobody(name));
         return new ConnectProtocol.Identified(state.tenant(), asked);
     }
@@ -234,7 +235,14 @@ final class ClientSessions {
             setup.services().charge(setup.costs().login().passwordNanos());
         }
         if (state.users().mayHaveDefaults(connect.user())) {
-            withUsers(connect, users -> open(connect, users));
+            withUsers(connect, users -> {
+                UserRecord user = users.get(connect.user());
+                if (user == null || user.options().allowsLogin(setup.services().wallNanos())) {
+                    open(connect, users);
+                } else {
+                    refuseUnproven(connect);
+                }
+            });
         } else {
             open(connect, new TreeMap<>());
         }
