@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +72,11 @@ class SchemaChangeJobsTest {
     }
 
     private void pauseInBackfill() {
-        startUntilCheckpoint(ADD);
+        pauseInBackfill(ADD);
+    }
+
+    private void pauseInBackfill(String change) {
+        startUntilCheckpoint(change);
         run("PAUSE JOBS (SELECT job_id" + CHANGES + ")");
         assertThat(outcome(first, 0)).get().asString().contains("was paused");
         assertThat(run("SELECT * FROM t WHERE k = 1")).containsExactly("[1, 1]");
@@ -179,5 +185,52 @@ class SchemaChangeJobsTest {
         assertThat(run("SELECT k FROM t WHERE v = 1")).containsExactly("[2]");
         assertThat(run("SHOW ZONE CONFIGURATION FOR INDEX t@by_v").toString())
                 .contains("gc.ttlseconds = 77");
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(
+            strings = {
+                "ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (v) USING HASH",
+                "ALTER TABLE t ALTER v TYPE TEXT USING 'v' || v::TEXT"
+            })
+    void when_aRewriteIsBackedUpAndCanceled_then_tableAndCopyAreAsBefore(String change) {
+        List<String> before = run("SHOW CREATE TABLE t");
+        pauseInBackfill(change);
+        run("UPDATE t SET v = 0 WHERE k = 2");
+        run("BACKUP TABLE t INTO 's3://backups/t'");
+        run("CANCEL JOBS (SELECT job_id" + CHANGES + ")");
+        run("CREATE DATABASE copy");
+        run("RESTORE TABLE t FROM LATEST IN 's3://backups/t' WITH into_db = 'copy'");
+
+        for (String table : List.of("t", "copy.t")) {
+            // It waits for the rollback.
+            run("ALTER TABLE " + table + " ALTER v DROP DEFAULT");
+            run("INSERT INTO " + table + " VALUES (0, 1)");
+            assertThat(run("SHOW CREATE TABLE " + table)).isEqualTo(before);
+            assertThat(run("SELECT sum(v) FROM " + table)).containsExactly("[3126249]");
+        }
+    }
+
+    /** n2 does not hear of the new version before n1 has written by it. */
+    @Test
+    void when_aTypeChangeIsPublished_then_noServerReadsOrWritesTheOldValues() {
+        run("DELETE FROM t WHERE k > 1");
+        TestClient third = test.client("c3");
+        third.connect("n3", "main");
+        first.send("ALTER TABLE t ALTER v TYPE DECIMAL");
+
+        for (long count = 2; first.replies.isEmpty(); count++) {
+            TestClient writer = count % 2 == 0 ? second : third;
+            TestClient reader = count % 2 == 0 ? third : second;
+            assertThat(writer.execute("UPDATE t SET v = v + 1 WHERE k = 1").error())
+                    .isEmpty();
+            assertThat(reader.execute("SELECT v::INT8 FROM t WHERE k = 1")
+                            .rows()
+                            .toString())
+                    .isEqualTo("[[" + count + "]]");
+        }
+
+        assertThat(outcome(first, 0)).isEmpty();
     }
 }

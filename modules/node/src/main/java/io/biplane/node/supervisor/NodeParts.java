@@ -52,6 +52,7 @@ import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.job.GcJob;
 import io.biplane.sqlserver.job.MigrationJob;
+import io.biplane.sqlserver.job.RowTtlJob;
 import io.biplane.sqlserver.job.SchemaChangeJob;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.sqlserver.port.PostgresPort;
@@ -299,6 +300,7 @@ final class NodeParts {
                         new ReaderJob(),
                         new GcJob(),
                         new SchemaChangeJob(SqlCostModel.defaults().rowNanos()),
+                        new RowTtlJob(SqlCostModel.defaults().rowNanos()),
                         new MigrationJob(),
                         new ProducerJob(),
                         new IngestionJob()));

@@ -22,6 +22,7 @@ import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.job.JobEnd;
 import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.job.Schedules;
+import io.biplane.sqlserver.job.TtlSchedules;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.ScheduleRecord;
 import io.biplane.sqlserver.record.ScheduleTable;
@@ -111,8 +112,8 @@ public final class Failover {
     }
 
     /**
-     * The source may still run the same schedules into the same collections. The data state is
-     * checked after the rows are read, so a late attempt fails here or at its commit.
+     * The source may still run the same backup schedules into the same collections. The data state
+     * is checked after the rows are read, so a late attempt fails here or at its commit.
      */
     private Promise<Unit> pauseSchedules(KvTransaction transaction) {
         return Schedules.all(transaction, plan.destination())
@@ -122,7 +123,9 @@ public final class Failover {
                         .map(row -> {
                             // A failback that followed may have put it into the same state again.
                             if (row.replication().ingestionJob() == job.id()) {
-                                schedules.forEach(schedule -> pause(transaction, schedule));
+                                schedules.stream()
+                                        .filter(schedule -> !TtlSchedules.isTtl(schedule))
+                                        .forEach(schedule -> pause(transaction, schedule));
                             }
                             return Unit.UNIT;
                         }));

@@ -99,9 +99,7 @@ final class RestoredObjects {
                 && switch (type) {
                     case SCHEMA -> true;
                     case TYPE ->
-                        ObjectLinks.enumOf(existing)
-                                .values()
-                                .containsAll(ObjectLinks.enumOf(restored).values());
+                        ObjectLinks.enumOf(existing).includes(ObjectLinks.enumOf(restored));
                     case SEQUENCE ->
                         restored.info().sequence().orElseThrow().owner().isEmpty();
                     case TABLE, VIEW -> false;

@@ -25,4 +25,7 @@ public interface SchemaJobs {
      * Completes after a wait for another statement's job, which may have finished by then or not.
      */
     Promise<Unit> waitBehind(long id);
+
+    /** Brings the schedules of row-level TTL in line with the committed descriptors. */
+    Promise<Unit> scheduleTtl();
 }

@@ -123,7 +123,21 @@ public sealed interface ObjectStatement extends Statement.Schema {
         }
     }
 
-    /** Of a sequence or a view. */
+    record RenameValue(TableName name, String label, String newLabel) implements Change {
+        @Override
+        public String tag() {
+            return "ALTER TYPE";
+        }
+    }
+
+    record RenameDatabase(Name name, Name newName) implements Change {
+        @Override
+        public String tag() {
+            return "ALTER DATABASE";
+        }
+    }
+
+    /** Of a sequence, a view, an enum or a schema. */
     record Rename(ObjectType type, boolean isIfExists, TableName name, Name newName)
             implements Change {
         @Override

@@ -155,6 +155,7 @@ public sealed interface Statement
      *
      * @param constraints all but the unique ones, which are among {@code indexes}
      * @param ignored names of storage parameters that have no meaning here
+     * @param parameters the others
      */
     record CreateTable(
             boolean isIfNotExists,
@@ -163,7 +164,7 @@ public sealed interface Statement
             List<ConstraintDefinition> constraints,
             List<IndexDefinition> indexes,
             List<Name> ignored,
-            boolean isSchemaLocked)
+            List<StorageParameter> parameters)
             implements Schema {
         public Optional<ConstraintDefinition.PrimaryKey> primaryKey() {
             return constraints.stream()

@@ -112,4 +112,10 @@ public sealed interface TableChange extends Statement.Schema
     record RenameConstraint(Name constraint, Name name) implements Action {}
 
     record ValidateConstraint(Name constraint) implements Action {}
+
+    record AlterPrimaryKey(ConstraintDefinition.PrimaryKey key) implements Action {}
+
+    record SetParameters(List<StorageParameter> parameters) implements Action {}
+
+    record ResetParameters(List<Name> names) implements Action {}
 }

@@ -8,12 +8,13 @@ import java.util.function.UnaryOperator;
 /**
  * One column.
  *
- * @param id unique in its table, from 1, never reused, stored with each value
+ * @param id unique in its table, from 1, never reused
  * @param isHidden left out of {@code *} and of INSERT without a column list
  * @param defaultSql canonical text of the DEFAULT expression
  * @param state statements can name only public columns
  * @param onUpdateSql canonical text of the ON UPDATE expression
  * @param family the column family that the definition named; it has no effect on storage
+ * @param valueId stored with each value: its id, unless a change of its type has rewritten them
  */
 public record ColumnDescriptor(
         int id,
@@ -25,7 +26,8 @@ public record ColumnDescriptor(
         ElementState state,
         Optional<String> onUpdateSql,
         Optional<Computed> computed,
-        Optional<String> family) {
+        Optional<String> family,
+        int valueId) {
     /** A public column. */
     public ColumnDescriptor(
             int id,
@@ -44,7 +46,8 @@ public record ColumnDescriptor(
                 ElementState.PUBLIC,
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                id);
     }
 
     public boolean isPublic() {
@@ -57,7 +60,17 @@ public record ColumnDescriptor(
 
     public ColumnDescriptor withDefault(Optional<String> sql) {
         return new ColumnDescriptor(
-                id, name, type, isNullable, isHidden, sql, state, onUpdateSql, computed, family);
+                id,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                sql,
+                state,
+                onUpdateSql,
+                computed,
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withName(String newName) {
@@ -71,7 +84,8 @@ public record ColumnDescriptor(
                 state,
                 onUpdateSql,
                 computed,
-                family);
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withType(SqlType newType) {
@@ -85,12 +99,23 @@ public record ColumnDescriptor(
                 state,
                 onUpdateSql,
                 computed,
-                family);
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withNullable(boolean isNow) {
         return new ColumnDescriptor(
-                id, name, type, isNow, isHidden, defaultSql, state, onUpdateSql, computed, family);
+                id,
+                name,
+                type,
+                isNow,
+                isHidden,
+                defaultSql,
+                state,
+                onUpdateSql,
+                computed,
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withState(ElementState newState) {
@@ -104,7 +129,8 @@ public record ColumnDescriptor(
                 newState,
                 onUpdateSql,
                 computed,
-                family);
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withId(int newId) {
@@ -118,7 +144,8 @@ public record ColumnDescriptor(
                 state,
                 onUpdateSql,
                 computed,
-                family);
+                family,
+                newId);
     }
 
     public ColumnDescriptor withHidden(boolean isNow) {
@@ -132,17 +159,38 @@ public record ColumnDescriptor(
                 state,
                 onUpdateSql,
                 computed,
-                family);
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withOnUpdate(Optional<String> sql) {
         return new ColumnDescriptor(
-                id, name, type, isNullable, isHidden, defaultSql, state, sql, computed, family);
+                id,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                state,
+                sql,
+                computed,
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withComputed(Optional<Computed> how) {
         return new ColumnDescriptor(
-                id, name, type, isNullable, isHidden, defaultSql, state, onUpdateSql, how, family);
+                id,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                state,
+                onUpdateSql,
+                how,
+                family,
+                valueId);
     }
 
     public ColumnDescriptor withFamily(Optional<String> newFamily) {
@@ -156,7 +204,8 @@ public record ColumnDescriptor(
                 state,
                 onUpdateSql,
                 computed,
-                newFamily);
+                newFamily,
+                valueId);
     }
 
     public boolean isComputed() {
@@ -182,5 +231,25 @@ public record ColumnDescriptor(
      */
     public String label(UnaryOperator<String> quoted) {
         return isIndexExpression() ? computed.orElseThrow().sql() : quoted.apply(name);
+    }
+
+    public ColumnDescriptor withValueId(int newValueId) {
+        return new ColumnDescriptor(
+                id,
+                name,
+                type,
+                isNullable,
+                isHidden,
+                defaultSql,
+                state,
+                onUpdateSql,
+                computed,
+                family,
+                newValueId);
+    }
+
+    /** Whether it takes the values of a column whose type is being changed. */
+    public boolean isConversion() {
+        return computed.isPresent() && computed.get().form() == Computed.Form.CONVERSION;
     }
 }

@@ -15,6 +15,8 @@ public record Computed(Form form, String sql) {
         STORED,
         VIRTUAL,
         /** The key column of an expression index. Statements cannot name it. */
-        INDEX_EXPRESSION
+        INDEX_EXPRESSION,
+        /** Takes the place of the column that it converts, once ALTER COLUMN TYPE is published. */
+        CONVERSION
     }
 }

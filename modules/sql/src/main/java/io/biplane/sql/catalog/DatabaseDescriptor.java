@@ -53,6 +53,11 @@ public record DatabaseDescriptor(
         return new DatabaseDescriptor(id, name, version + 1, nextAccess, nextComments);
     }
 
+    /** The next version. */
+    public DatabaseDescriptor named(String newName) {
+        return new DatabaseDescriptor(id, newName, version + 1, access, comments);
+    }
+
     public boolean isBuiltIn() {
         return id < FIRST_ID;
     }

@@ -12,15 +12,17 @@ import io.biplane.sql.types.Null;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * An index at its place in a tenant's keyspace: rows to entries and back. The primary index is one
  * like any other, whose entries hold whole rows. Immutable; part of plans.
  *
  * <p>An entry is one pair. The key holds the index's columns; the value holds others that are not
- * NULL, each as column id and value, in the order of columns. Key columns whose keys show less than
- * their values (DECIMAL loses its scale) are in the value as well.
+ * NULL, each as value id and value, in the order of these ids. Key columns whose keys show less
+ * than their values (DECIMAL loses its scale) are in the value as well.
  *
  * <p>Every entry leads to its row: keys of an index that is not unique end with the primary key's
  * columns. Those of a unique one do so only where a value is NULL, because NULLs do not clash; its
@@ -38,6 +40,10 @@ public final class StoredIndex {
 
     private final Kind[] kinds;
     private final long[] columnIds;
+
+    /** The ordinals of all columns, by ascending value id. */
+    private final int[] valueOrder;
+
     private final boolean[] isInValue;
     private final boolean[] isHeld;
 
@@ -68,10 +74,15 @@ public final class StoredIndex {
         this.isInValue = new boolean[width];
         for (int i = 0; i < width; i++) {
             kinds[i] = table.column(i).type().kind();
-            columnIds[i] = table.column(i).id();
+            columnIds[i] = table.column(i).valueId();
             isInValue[i] = isHeld[i] ? kinds[i].hasCompositeKey() : stored.contains(i);
             isHeld[i] |= isInValue[i];
         }
+        this.valueOrder = IntStream.range(0, width)
+                .boxed()
+                .sorted(Comparator.comparingLong(ordinal -> columnIds[ordinal]))
+                .mapToInt(Integer::intValue)
+                .toArray();
     }
 
     static StoredIndex primary(Key tenantPrefix, TableDescriptor table) {
@@ -215,7 +226,7 @@ public final class StoredIndex {
 
     public byte[] value(Object[] row) {
         KeyWriter writer = new KeyWriter();
-        for (int i = 0; i < kinds.length; i++) {
+        for (int i : valueOrder) {
             if (isInValue[i] && row[i] != Null.NULL) {
                 writer.uvarint(columnIds[i]);
                 kinds[i].writeValue(writer, row[i]);
@@ -242,17 +253,17 @@ public final class StoredIndex {
             if (columnId >= table.nextColumnId()) {
                 break; // added while this read was under way
             }
-            next = ordinal(columnId, next);
-            row[next] = kinds[next].readValue(reader);
-            next++;
+            next = position(columnId, next);
+            int ordinal = valueOrder[next++];
+            row[ordinal] = kinds[ordinal].readValue(reader);
         }
         return row;
     }
 
-    /** The column with {@code columnId}, searched from {@code start}: ids ascend within a value. */
-    private int ordinal(long columnId, int start) {
+    /** Where {@link #valueOrder} has {@code columnId}, searched from {@code start}. */
+    private int position(long columnId, int start) {
         for (int i = start; i < kinds.length; i++) {
-            if (columnIds[i] == columnId) {
+            if (columnIds[valueOrder[i]] == columnId) {
                 return i;
             }
         }

@@ -172,6 +172,14 @@ public record TableDescriptor(
                         .findFirst());
     }
 
+    /**
+     * Whether a column's values are being rewritten in another type. No lease covers such a
+     * version, and reads guard it too: once it is replaced, nobody maintains the old values.
+     */
+    public boolean isConverting() {
+        return change.isPresent() && columns.stream().anyMatch(ColumnDescriptor::isConversion);
+    }
+
     /** Whether a write must have a value for the column, also if queries cannot rely on that. */
     public boolean rejectsNull(int ordinal) {
         ColumnDescriptor column = columns.get(ordinal);

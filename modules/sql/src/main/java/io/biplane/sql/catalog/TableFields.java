@@ -53,7 +53,8 @@ public final class TableFields {
         DEFAULT,
         ON_UPDATE,
         COMPUTED,
-        FAMILY
+        FAMILY,
+        VALUE_ID
     }
 
     private enum OfIndex {
@@ -172,6 +173,10 @@ public final class TableFields {
                 })
                 .flag(OfColumn.NOT_NULL, !column.isNullable())
                 .flag(OfColumn.HIDDEN, column.isHidden())
+                .putIf(
+                        column.valueId() != column.id(),
+                        OfColumn.VALUE_ID,
+                        to -> to.varint(column.valueId()))
                 .putIf(!column.isPublic(), OfColumn.STATE, to -> to.constant(column.state()));
         put(fields, OfColumn.DEFAULT, column.defaultSql());
         put(fields, OfColumn.ON_UPDATE, column.onUpdateSql());
@@ -199,7 +204,9 @@ public final class TableFields {
                 fields.optional(
                         OfColumn.COMPUTED,
                         in -> new Computed(in.constant(Computed.Form.values()), in.text())),
-                fields.optional(OfColumn.FAMILY, ByteReader::text));
+                fields.optional(OfColumn.FAMILY, ByteReader::text),
+                fields.optional(OfColumn.VALUE_ID, ByteReader::varint32)
+                        .orElseGet(() -> fields.required(OfColumn.ID).varint32()));
     }
 
     private static void write(ByteWriter out, IndexDescriptor index) {

@@ -78,13 +78,23 @@ final class IndexWriter {
             boolean isSame = before.isPresent()
                     && after.isPresent()
                     && before.get().key().equals(after.get().key())
-                    && before.get().has(after.get().index().value(after.get().row()));
+                    && before.get().has(after.get().index().value(after.get().row()))
+                    && !mayEscapeBackfill(before.get(), after.get());
             if (!isSame) {
                 held.accept(row.or(() -> old).orElseThrow());
                 before.ifPresent(this::remove);
                 after.ifPresent(this::add);
             }
         }
+    }
+
+    /**
+     * An entry that leads to another primary key stays the same when its row moves, and the row may
+     * move to where the backfill has already been.
+     */
+    private boolean mayEscapeBackfill(Entry before, Entry after) {
+        return !before.described().isReadable()
+                && !table.key(before.row()).equals(table.key(after.row()));
     }
 
     /**

@@ -78,6 +78,15 @@ public final class CatalogStore {
         transaction.guard(CatalogKeys.descriptor(tenantPrefix, table.id()), table.version());
     }
 
+    /** Guards those of a statement's tables that {@link TableDescriptor#isConverting}. */
+    public void guardConverting(KvTransaction transaction, List<TableDescriptor> tables) {
+        for (TableDescriptor table : tables) {
+            if (table.isConverting()) {
+                guard(transaction, table);
+            }
+        }
+    }
+
     /** Tells a transaction that it reads tables as they are described. */
     public void readBy(KvTransaction transaction, List<TableDescriptor> tables) {
         for (TableDescriptor table : tables) {
@@ -264,6 +273,12 @@ public final class CatalogStore {
         transaction.put(
                 CatalogKeys.descriptor(tenantPrefix, database.id()),
                 DescriptorCodec.encode(database));
+    }
+
+    /** Renames a database whose objects {@code transaction} has moved to the new name. */
+    void rename(KvTransaction transaction, DatabaseDescriptor old, String name) {
+        transaction.put(CatalogKeys.databaseNamespace(tenantPrefix, old.name()), bytes(DROPPED));
+        change(transaction, old.named(name));
     }
 
     /** Drops a database whose tables {@code transaction} has dropped. */

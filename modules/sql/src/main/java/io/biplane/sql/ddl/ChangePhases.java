@@ -72,9 +72,17 @@ final class ChangePhases {
                 .change(Optional.of(PendingChange.removing(
                         change.jobId(), Phase.DROPPING, List.of(), Optional.empty())))
                 .build();
-        return change.otherKey().isPresent()
-                ? rekeyed(published, change.otherKey().get(), change.jobId())
-                : published;
+        if (change.otherKey().isEmpty()) {
+            return published;
+        }
+        TreeMap<Long, Long> ids = new TreeMap<>(copies(table));
+        ids.put(table.primaryIndexId(), change.otherKey().get().indexId());
+        return rekeyed(
+                published.toBuilder()
+                        .info(table.info().with(table.info().comments().withIndexIds(ids)))
+                        .build(),
+                change.otherKey().get(),
+                change.jobId());
     }
 
     /** The two primary keys swap roles, and so do the indexes that lead to them. */

@@ -50,13 +50,17 @@ final class DatabaseStatements {
                         .map(made -> create.tag());
             }
             if (!create.isIfNotExists()) {
-                throw new SqlException(
-                        SqlState.DUPLICATE_DATABASE,
-                        "database \"" + name.text() + "\" already exists",
-                        name.position());
+                throw taken(name);
             }
             return Promise.ready(create.tag());
         });
+    }
+
+    static SqlException taken(Name name) {
+        return new SqlException(
+                SqlState.DUPLICATE_DATABASE,
+                "database \"" + name.text() + "\" already exists",
+                name.position());
     }
 
     static void checkRoom(CatalogSnapshot catalog, int more) {
@@ -115,7 +119,7 @@ final class DatabaseStatements {
         }
     }
 
-    private static SqlException unsafe(String what) {
+    static SqlException unsafe(String what) {
         return new SqlException(SqlState.WARNING, "rejected (sql_safe_updates = true): " + what);
     }
 

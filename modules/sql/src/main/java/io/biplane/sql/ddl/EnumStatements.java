@@ -75,15 +75,25 @@ final class EnumStatements {
                         object, kind -> kind.id() == old.id() ? next : kind)));
     }
 
+    static EnumType renamed(EnumType kind, String label, String newLabel) {
+        EnumValue old = existing(kind, label);
+        checkLabel(kind.values(), newLabel);
+        return kind.renamed(old, newLabel);
+    }
+
+    private static EnumValue existing(EnumType kind, String label) {
+        return kind.value(label)
+                .orElseThrow(() -> new SqlException(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        "\"" + label + "\" is not an existing enum label"));
+    }
+
     private static double order(EnumType kind, ObjectStatement.AddValue add) {
         List<EnumValue> values = kind.values();
         if (add.neighbor().isEmpty()) {
             return values.isEmpty() ? 1 : values.get(values.size() - 1).order() + 1;
         }
-        EnumValue neighbor = kind.value(add.neighbor().get())
-                .orElseThrow(() -> new SqlException(
-                        SqlState.INVALID_PARAMETER_VALUE,
-                        "\"" + add.neighbor().get() + "\" is not an existing enum label"));
+        EnumValue neighbor = existing(kind, add.neighbor().get());
         int step = add.isBefore() ? -1 : 1;
         int other = values.indexOf(neighbor) + step;
         if (other < 0 || other == values.size()) {
@@ -100,17 +110,20 @@ final class EnumStatements {
         return between;
     }
 
-    private static void add(List<EnumValue> values, EnumValue value) {
-        if (value.label().getBytes(StandardCharsets.UTF_8).length > LABEL_BYTES_MAX) {
-            throw SqlError.of(SqlState.INVALID_NAME, "invalid enum label \"" + value.label() + "\"")
+    private static void checkLabel(List<EnumValue> values, String label) {
+        if (label.getBytes(StandardCharsets.UTF_8).length > LABEL_BYTES_MAX) {
+            throw SqlError.of(SqlState.INVALID_NAME, "invalid enum label \"" + label + "\"")
                     .detail("Labels must be " + LABEL_BYTES_MAX + " bytes or less.")
                     .toException();
         }
-        if (values.stream().anyMatch(other -> other.label().equals(value.label()))) {
+        if (values.stream().anyMatch(other -> other.label().equals(label))) {
             throw new SqlException(
-                    SqlState.DUPLICATE_OBJECT,
-                    "enum label \"" + value.label() + "\" already exists");
+                    SqlState.DUPLICATE_OBJECT, "enum label \"" + label + "\" already exists");
         }
+    }
+
+    private static void add(List<EnumValue> values, EnumValue value) {
+        checkLabel(values, value.label());
         if (values.size() == VALUES_MAX) {
             throw new SqlException(
                     SqlState.PROGRAM_LIMIT_EXCEEDED,

@@ -39,9 +39,18 @@ final class ObjectStatements {
                 edit.session().copied().orElseThrow().create(create, edit);
             case ObjectStatement.CreateEnum create -> new EnumStatements(edit).create(create);
             case ObjectStatement.CreateSchema create -> createSchema(create);
+            case ObjectStatement.RenameDatabase rename -> new Renames(edit).database(rename);
+            case ObjectStatement.RenameValue rename -> {
+                new Renames(edit).value(rename);
+                yield Promise.done();
+            }
             case ObjectStatement.Rename rename ->
                 edit.find(rename.type(), rename.name(), rename.isIfExists())
-                        .<Promise<?>>map(object -> rename(object, rename.newName()))
+                        .<Promise<?>>map(object -> switch (rename.type()) {
+                            case SCHEMA -> new Renames(edit).schema(object, rename.newName());
+                            case TYPE -> new Renames(edit).type(object, rename.newName());
+                            case TABLE, SEQUENCE, VIEW -> rename(object, rename.newName());
+                        })
                         .orElseGet(Promise::done);
             case ObjectStatement.Drop drop -> new ObjectDependencies(edit).drop(drop);
             case ObjectStatement.AddValue add -> {
@@ -61,14 +70,7 @@ final class ObjectStatements {
         QualifiedName full = TableNames.ofSchema(name, edit.session().database());
         TableNames.database(edit.catalog(), new Name(full.database(), name.position()));
         TableNames.checkMayCreate(full, name.position());
-        if (name.table().startsWith("pg_")) {
-            throw SqlError.of(
-                            SqlState.RESERVED_NAME,
-                            "unacceptable schema name \"" + name.table() + "\"")
-                    .at(name.position())
-                    .detail("The prefix \"pg_\" is reserved for system schemas.")
-                    .toException();
-        }
+        checkSchemaName(new Name(name.table(), name.position()));
         if (TableNames.isBuiltIn(name.table()) || edit.catalog().table(full).isPresent()) {
             if (create.isIfNotExists()) {
                 return Promise.done();
@@ -83,6 +85,17 @@ final class ObjectStatements {
                         place,
                         place.describing(ObjectInfo.of(ObjectType.SCHEMA), List.of())
                                 .with(create.owner().map(Acl::of).orElse(place.acl()), 1)));
+    }
+
+    static void checkSchemaName(Name name) {
+        if (name.text().startsWith("pg_")) {
+            throw SqlError.of(
+                            SqlState.RESERVED_NAME,
+                            "unacceptable schema name \"" + name.text() + "\"")
+                    .at(name.position())
+                    .detail("The prefix \"pg_\" is reserved for system schemas.")
+                    .toException();
+        }
     }
 
     /** The defaults and views that call a sequence get its new name. */

@@ -46,7 +46,7 @@ final class TableAdditions {
     private final List<Constraint> added = new ArrayList<>();
     private final List<String> validated = new ArrayList<>();
     private final List<Action> deferred = new ArrayList<>();
-    private Optional<ConstraintDefinition.PrimaryKey> primaryKey = Optional.empty();
+    private Optional<KeyChange> primaryKey = Optional.empty();
 
     /** With all additions so far, as if they were public. */
     private TableDescriptor draft;
@@ -81,13 +81,17 @@ final class TableAdditions {
                     setNotNull(TableEditor.column(draft, column));
                 }
                 case TableChange.ValidateConstraint(Name constraint) -> validate(constraint);
+                case TableChange.AlterPrimaryKey(ConstraintDefinition.PrimaryKey key) ->
+                    alterPrimaryKey(key);
+                case TableChange.SetType set -> setType(set, actions.size() == 1);
+                case TableChange.SetParameters set -> setParameters(set);
                 case TableChange.AddColumn _,
                         TableChange.DropColumn _,
                         TableChange.RenameColumn _,
                         TableChange.SetDefault _,
                         TableChange.SetProperty _,
                         TableChange.DropNotNull _,
-                        TableChange.SetType _,
+                        TableChange.ResetParameters _,
                         TableChange.DropConstraint _,
                         TableChange.RenameConstraint _ -> deferred.add(action);
             }
@@ -262,20 +266,84 @@ final class TableAdditions {
     }
 
     private void addPrimaryKey(ConstraintDefinition.PrimaryKey key) {
-        if (deferred.stream()
-                .anyMatch(action -> action instanceof TableChange.DropConstraint drop
-                        && drop.constraint().text().equals(before.primaryKeyName()))) {
-            throw TableEditor.keyIsFixed("replacing a primary key", new Name("", key.position()));
+        if ((before.hasPrimaryKey() && !dropsPrimaryKey()) || primaryKey.isPresent()) {
+            throw multipleKeys(key);
         }
-        if (before.hasPrimaryKey() || primaryKey.isPresent()) {
-            throw new SqlException(
-                    SqlState.INVALID_TABLE_DEFINITION,
-                    "multiple primary keys for table \"" + before.name() + "\" are not allowed",
-                    key.position());
-        }
-        primaryKey = Optional.of(key);
         key.columns().forEach(name -> setNotNull(TableEditor.column(draft, name)));
-        adopt(IndexDefinitions.key(draft, key.index(), session.settings()).table());
+        replaceKey(key, false);
+    }
+
+    private void replaceKey(ConstraintDefinition.PrimaryKey key, boolean keepsOldUnique) {
+        IndexDefinitions.KeyColumns resolved =
+                IndexDefinitions.key(draft, key.index(), session.settings());
+        if (!keepsOldUnique || !resolved.columns().equals(draft.keyColumns())) {
+            adopt(resolved.table());
+            primaryKey = Optional.of(new KeyChange(key, resolved.columns(), keepsOldUnique));
+        }
+    }
+
+    private boolean dropsPrimaryKey() {
+        return deferred.stream()
+                .anyMatch(action -> action instanceof TableChange.DropConstraint drop
+                        && drop.constraint().text().equals(before.primaryKeyName()));
+    }
+
+    private SqlException multipleKeys(ConstraintDefinition.PrimaryKey key) {
+        return SqlError.of(
+                        SqlState.INVALID_TABLE_DEFINITION,
+                        "multiple primary keys for table \"" + before.name() + "\" are not allowed")
+                .at(key.position())
+                .toException();
+    }
+
+    private void alterPrimaryKey(ConstraintDefinition.PrimaryKey key) {
+        if (primaryKey.isPresent()) {
+            throw multipleKeys(key);
+        }
+        for (Name name : key.columns()) {
+            ColumnDescriptor column = TableEditor.column(draft, name);
+            if (column.isNullable() && !notNull.contains(column.id())) {
+                throw SqlError.of(
+                                SqlState.INVALID_TABLE_DEFINITION,
+                                "cannot use nullable column \"" + name.text() + "\" in primary key")
+                        .at(name.position())
+                        .hint("Use ALTER COLUMN " + Unparser.name(name.text())
+                                + " SET NOT NULL first.")
+                        .toException();
+            }
+        }
+        replaceKey(key, true);
+    }
+
+    /**
+     * The column may have its name from a deferred action; then its values must fit as they are.
+     */
+    private void setType(TableChange.SetType set, boolean isAlone) {
+        deferred.add(set);
+        if (draft.ordinal(set.column().text()).isEmpty()) {
+            return;
+        }
+        TypeChange change = new TypeChange(draft, set, objects.type(set.type()));
+        switch (change.method()) {
+            case NOTHING -> {}
+            case CHECK -> addConstraint(change.check());
+            case REWRITE -> {
+                if (!isAlone) {
+                    throw change.notAlone();
+                }
+                if (!change.column().isNullable()) {
+                    notNull.add(draft.nextColumnId());
+                }
+                draft = change.withConversion(catalog, session.settings());
+            }
+        }
+    }
+
+    private void setParameters(TableChange.SetParameters set) {
+        TableParameters.newColumn(draft, set.parameters(), session.settings())
+                .ifPresent(column -> adopt(
+                        draft.withColumn(ColumnFamilies.added(draft, column, Optional.empty()))));
+        deferred.add(set);
     }
 
     private void validate(Name name) {
@@ -317,7 +385,11 @@ final class TableAdditions {
      * @param deferredSql the text of {@link #deferred}
      */
     TableDescriptor started(List<String> deferredSql) {
-        TableDescriptor table = primaryKey.map(this::withOtherKey).orElse(draft);
+        if (dropsPrimaryKey() && primaryKey.filter(KeyChange::keepsOldUnique).isPresent()) {
+            throw TableEditor.keyIsFixed("dropping a primary key", new Name("", 0));
+        }
+        TableDescriptor table =
+                primaryKey.map(key -> key.addTo(draft, before.indexes())).orElse(draft);
         List<Long> ids = table.indexes().stream()
                 .map(IndexDescriptor::id)
                 .filter(id -> id >= before.nextIndexId())
@@ -347,27 +419,5 @@ final class TableAdditions {
                         otherKey,
                         deferredSql)))
                 .build();
-    }
-
-    /** Entries lead to their rows by the primary key, so every index is built again. */
-    private TableDescriptor withOtherKey(ConstraintDefinition.PrimaryKey key) {
-        List<IndexDescriptor.Column> columns =
-                IndexDefinitions.key(draft, key.index(), session.settings()).columns();
-        String name = key.name().map(Name::text).orElse(draft.name() + "_pkey");
-        if (!name.equals(draft.primaryKeyName())) {
-            IndexDefinitions.checkNameFree(draft, name, key.position());
-        }
-        key.name().ifPresent(given -> ConstraintDefinitions.checkNameFree(draft, given));
-        // It precedes the copies, so that a duplicate key is reported under its name.
-        TableDescriptor table = draft.with(draft.toBuilder()
-                .key(columns, key.index().options().bucketCount())
-                .build()
-                .primaryIndex()
-                .withId(draft.nextIndexId())
-                .withName(name));
-        for (IndexDescriptor index : before.indexes()) {
-            table = table.with(index.withId(table.nextIndexId()));
-        }
-        return table;
     }
 }

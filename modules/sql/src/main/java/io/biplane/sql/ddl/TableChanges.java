@@ -263,21 +263,25 @@ public final class TableChanges {
             List<String> texts = new ArrayList<>();
             for (Action action : additions.deferred()) {
                 editor.apply(action);
-                texts.add(
-                        action instanceof TableChange.SetDefault set
-                                        && set.value().isPresent()
-                                ? "ALTER COLUMN " + Unparser.name(set.column().text())
-                                        + " SET DEFAULT "
-                                        + TableEditor.column(editor.table(), set.column())
-                                                .defaultSql()
-                                                .orElseThrow()
-                                : AlterSyntax.unparse(action));
+                texts.add(portable(action, editor.table()));
             }
             return texts;
         } finally {
             savepoint.rollBack();
             savepoint.release();
         }
+    }
+
+    /** The text of an action that has made {@code table}, in a form that needs no session. */
+    private static String portable(Action action, TableDescriptor table) {
+        if (action instanceof TableChange.SetType set) {
+            return "ALTER COLUMN " + Unparser.name(set.column().text()) + " TYPE "
+                    + TableEditor.column(table, set.column()).type();
+        }
+        return action instanceof TableChange.SetDefault set && set.value().isPresent()
+                ? "ALTER COLUMN " + Unparser.name(set.column().text()) + " SET DEFAULT "
+                        + TableEditor.column(table, set.column()).defaultSql().orElseThrow()
+                : AlterSyntax.unparse(action);
     }
 
     private Outcome store(TableEditor editor, TableChange change) {

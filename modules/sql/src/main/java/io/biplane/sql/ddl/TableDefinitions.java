@@ -17,7 +17,6 @@ import io.biplane.sql.types.style.TextSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Descriptors from CREATE TABLE. Pure. */
 final class TableDefinitions {
@@ -58,7 +57,10 @@ final class TableDefinitions {
         for (int i = 0; i < columns.size(); i++) {
             table = ColumnRules.withExpression(table, i, create.columns().get(i), settings);
         }
-        table = ColumnFamilies.assigned(table);
+        table = ColumnFamilies.assigned(
+                TableParameters.newColumn(table, create.parameters(), settings)
+                        .map(table::withColumn)
+                        .orElse(table));
         if (create.primaryKey().isPresent()) {
             Statement.IndexDefinition written = create.primaryKey().get().index();
             IndexDefinitions.KeyColumns key = IndexDefinitions.key(table, written, settings);
@@ -67,11 +69,7 @@ final class TableDefinitions {
                     .primaryKeyName(written.name().map(Name::text).orElse(table.primaryKeyName()))
                     .build();
         }
-        if (create.isSchemaLocked()) {
-            TreeMap<String, String> parameters = new TreeMap<>(table.parameters());
-            parameters.put("schema_locked", "true");
-            table = table.toBuilder().parameters(parameters).build();
-        }
+        table = TableParameters.set(table, create.parameters(), settings);
         for (Statement.IndexDefinition index : create.indexes()) {
             table = IndexDefinitions.add(table, index, settings);
         }

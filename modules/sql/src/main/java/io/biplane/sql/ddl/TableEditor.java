@@ -3,30 +3,26 @@ package io.biplane.sql.ddl;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
-import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.CheckExpressions;
 import io.biplane.sql.bind.ComputedColumns;
+import io.biplane.sql.bind.TtlExpressions;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.PendingChange;
+import io.biplane.sql.catalog.RowTtl;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.types.Kind;
-import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.registry.Types;
-import io.biplane.sql.typing.TypeNames;
-import io.biplane.sql.typing.UserTypes;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -42,7 +38,6 @@ import java.util.TreeSet;
  */
 @NullMarked
 final class TableEditor {
-    private static final Kind CHAR = Types.named("bpchar").orElseThrow();
 
     private final CatalogStore store;
     private final KvTransaction transaction;
@@ -109,6 +104,7 @@ final class TableEditor {
     /** Makes public what the table's pending change has added, and then applies {@code actions}. */
     void publish(List<Action> actions) {
         table = ChangePhases.published(table);
+        replacedKey().ifPresent(this::dropHiddenColumns);
         actions.forEach(this::apply);
     }
 
@@ -117,10 +113,23 @@ final class TableEditor {
         switch (action) {
             case TableChange.DropColumn drop -> {
                 if (!drop.isIfExists() || table.ordinal(drop.column().text()).isPresent()) {
+                    checkDroppable(drop.column());
                     dropColumn(column(table, drop.column()), drop.column(), drop.isCascade());
                 }
             }
-            case TableChange.RenameColumn(Name column, Name name) -> renameColumn(column, name);
+            case TableChange.RenameColumn(Name column, Name name) -> {
+                if (TtlExpressions.isExpiration(table, ordinal(column(table, column)))) {
+                    checkUnusedByTtl(column(table, column), "rename", column);
+                }
+                renameColumn(column, name);
+                table = RowTtl.withExpression(
+                        table,
+                        sql -> CheckExpressions.renameColumn(sql, column.text(), name.text()));
+            }
+            case TableChange.SetParameters set ->
+                replaceParameters(TableParameters.set(table, set.parameters(), session.settings()));
+            case TableChange.ResetParameters reset ->
+                replaceParameters(TableParameters.reset(table, reset.names()));
             case TableChange.SetDefault set -> {
                 ColumnDescriptor column = column(table, set.column());
                 checkNoIdentity(column, set.column());
@@ -138,7 +147,12 @@ final class TableEditor {
             case TableChange.DropNotNull(Name column) -> dropNotNull(column);
             case TableChange.SetType set -> setType(set);
             case TableChange.DropConstraint drop -> {
-                if (!drop.isIfExists() || hasConstraint(table, drop.constraint().text())) {
+                Optional<IndexDescriptor> key = replacedKey()
+                        .filter(old -> old.name().equals(drop.constraint().text()));
+                if (key.isPresent()) {
+                    dropIndex(key.get(), drop.isCascade());
+                } else if (!drop.isIfExists()
+                        || hasConstraint(table, drop.constraint().text())) {
                     dropConstraint(drop.constraint(), drop.isCascade());
                 }
             }
@@ -147,6 +161,7 @@ final class TableEditor {
             case TableChange.AddColumn _,
                     TableChange.SetNotNull _,
                     TableChange.AddConstraint _,
+                    TableChange.AlterPrimaryKey _,
                     TableChange.ValidateConstraint _ ->
                 throw new InvariantViolation("an addition needs a pending change: " + action);
         }
@@ -272,6 +287,10 @@ final class TableEditor {
     void dropIndex(IndexDescriptor index, boolean isCascade) {
         ConstraintDependencies.dropIndex(catalog(), table, index, isCascade).forEach(this::replace);
         table = table.replacing(index.withState(ElementState.WRITE_ONLY));
+        dropHiddenColumns(index);
+    }
+
+    private void dropHiddenColumns(IndexDescriptor index) {
         HiddenKeyColumns.unused(table, index.ordinals())
                 .forEach(ordinal -> replace(table.column(ordinal)
                         .withState(ElementState.WRITE_ONLY)
@@ -281,7 +300,7 @@ final class TableEditor {
     static SqlException keyIsFixed(String what, Name at) {
         return SqlError.unsupported(
                         what,
-                        "Create a new table and copy the rows with INSERT ... SELECT.",
+                        "Replace the key: ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (...).",
                         at.position())
                 .toException();
     }
@@ -333,38 +352,57 @@ final class TableEditor {
 
     private void setType(TableChange.SetType set) {
         ColumnDescriptor column = column(table, set.column());
-        SqlType from = column.type();
-        SqlType to = ColumnObjects.of(objects()).type(set.type());
-        boolean isStoredAlike = from.kind().equals(to.kind())
-                || (from.kind().category() == to.kind().category()
-                        && Types.isSame(from.kind(), to.kind()));
-        boolean isWider = to.width() == 0
-                || (from.width() > 0 && to.width() >= from.width() && to.scale() == from.scale());
-        // CHAR(n) is stored with its padding.
-        boolean isPaddedAnew = to.width() > from.width()
-                && to.kind().element().orElse(to.kind()).equals(CHAR);
-        if (!isStoredAlike
-                || isPaddedAnew
-                || !isWider
-                || !set.using().map(using -> isColumn(using, column, to)).orElse(true)) {
-            throw SqlError.unsupported(
-                            "a change of column \"" + column.name() + "\" from " + from + " to "
-                                    + to + " that rewrites or checks its values",
-                            "Add a column of the new type, fill it with UPDATE, drop the old one, and rename the new one.",
-                            set.column().position())
-                    .toException();
-        }
+        checkUnusedByTtl(column, "alter the type of", set.column());
         new ObjectDependencies(objects())
                 .checkUnusedByViews(table, Optional.of(column), "alter the type of");
-        replace(column.withType(to));
+        table = table.isConverting()
+                ? TypeChange.swapped(table, column)
+                : new TypeChange(table, set, ColumnObjects.of(objects()).type(set.type()))
+                        .inPlace();
     }
 
-    /** Whether USING only names the column, or casts it to the new type. */
-    private static boolean isColumn(Expr using, ColumnDescriptor column, SqlType type) {
-        return using instanceof Expr.Cast cast
-                ? TypeNames.resolve(cast.type(), UserTypes.among(List.of(type))).equals(type)
-                        && isColumn(cast.operand(), column, type)
-                : using instanceof Expr.ColumnName name && name.column().equals(column.name());
+    private void checkUnusedByTtl(ColumnDescriptor column, String action, Name at) {
+        if (TtlExpressions.uses(table, ordinal(column))) {
+            throw SqlError.of(
+                            SqlState.INVALID_TABLE_DEFINITION,
+                            "cannot " + action + " column \"" + column.name()
+                                    + "\" while row-level TTL uses it")
+                    .at(at.position())
+                    .hint("Remove row-level TTL with ALTER TABLE ... RESET (ttl).")
+                    .toException();
+        }
+    }
+
+    /** The hidden column of {@code ttl_expire_after} goes with that parameter. */
+    private void replaceParameters(TableDescriptor next) {
+        boolean hadColumn = table.parameters().containsKey(RowTtl.EXPIRE_AFTER);
+        table = next;
+        if (hadColumn && !table.parameters().containsKey(RowTtl.EXPIRE_AFTER)) {
+            apply(new TableChange.DropColumn(false, new Name(RowTtl.COLUMN, 0), false));
+        }
+    }
+
+    /** The primary key that the table's change has just replaced. Older servers still read it. */
+    private Optional<IndexDescriptor> replacedKey() {
+        return table.change()
+                .flatMap(PendingChange::otherKey)
+                .flatMap(key -> table.indexes().stream()
+                        .filter(index -> index.id() == key.indexId())
+                        .findFirst());
+    }
+
+    private void checkDroppable(Name name) {
+        ColumnDescriptor column = column(table, name);
+        checkUnusedByTtl(column, "drop", name);
+        if (replacedKey()
+                .filter(key -> key.ordinals().contains(ordinal(column)))
+                .isPresent()) {
+            throw SqlError.unsupported(
+                            "replacing a primary key and dropping one of its columns in one statement",
+                            "Use two statements.",
+                            name.position())
+                    .toException();
+        }
     }
 
     static boolean hasConstraint(TableDescriptor table, String name) {

@@ -33,10 +33,11 @@ public enum Unsupported {
 
     ARRAY_DIMENSIONS("an array of several dimensions", "Keep the inner arrays in rows, or JSONB."),
     TYPE("type %s", "Use one of the types that docs/sql.md lists."),
-    TABLE_ELEMENT("%s in CREATE TABLE", "Leave it out and check in the application."),
+    STORAGE_PARAMETER(
+            "storage parameter %s",
+            "Leave it out. Tables take schema_locked and the parameters of row-level TTL."),
     OTHER_USER_TYPE("a type other than an enum", "Use separate columns, or JSONB."),
     TYPE_CASCADE("dropping a type that table %s uses", "Drop or change the column first."),
-    RENAME_OF("renaming %s", "Create a new type, and copy the values into a new column."),
     OTHER_DATABASE("a reference to %s of another database", "Create both objects in one database."),
     IDENTITY_OWNER("changing the owner of an identity sequence", "Use a SERIAL column."),
     SEQUENCE_BACKFILL(

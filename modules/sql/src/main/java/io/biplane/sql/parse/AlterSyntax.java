@@ -4,6 +4,7 @@ import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.StorageParameter;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
 import io.biplane.sql.error.SqlError;
@@ -92,6 +93,17 @@ public final class AlterSyntax {
             throw unsupported("ALTER TABLE", context.otherAction());
         }
         TableBuilder tables = new TableBuilder(exprs);
+        if (context.alterPrimaryKey() != null) {
+            return new TableChange.AlterPrimaryKey(tables.primaryKey(context.alterPrimaryKey()));
+        }
+        BiplaneSqlParser.ParameterChangeContext parameters = context.parameterChange();
+        if (parameters != null) {
+            return parameters.SET() != null
+                    ? new TableChange.SetParameters(
+                            tables.parameters(parameters.storageParameters()))
+                    : new TableChange.ResetParameters(
+                            Names.names(parameters.nameList().name()));
+        }
         if (context.tableConstraint() != null) {
             if (context.valid != null) {
                 RangeBuilder.expect("valid", context.valid);
@@ -249,6 +261,13 @@ public final class AlterSyntax {
                 "ALTER COLUMN " + name(column) + (isHidden ? " SET NOT VISIBLE" : " SET VISIBLE");
             case TableChange.DropStored(Name column) ->
                 "ALTER COLUMN " + name(column) + " DROP STORED";
+            case TableChange.AlterPrimaryKey(ConstraintDefinition.PrimaryKey key) ->
+                "ALTER "
+                        + TableUnparser.constraint(key, false)
+                                .replaceFirst("KEY ", "KEY USING COLUMNS ");
+            case TableChange.SetParameters(List<StorageParameter> parameters) ->
+                "SET (" + Unparser.list(parameters, TableUnparser::parameter) + ")";
+            case TableChange.ResetParameters(List<Name> names) -> "RESET " + Unparser.names(names);
             case TableChange.SetNotNull(Name column) ->
                 "ALTER COLUMN " + name(column) + " SET NOT NULL";
             case TableChange.DropNotNull(Name column) ->

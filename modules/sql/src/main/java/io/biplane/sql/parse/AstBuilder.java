@@ -3,6 +3,7 @@ package io.biplane.sql.parse;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.AlterSessionDefault;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
@@ -76,6 +77,13 @@ final class AstBuilder {
         }
         if (kind instanceof BiplaneSqlParser.DropIndexContext drop) {
             return IndexBuilder.drop(drop);
+        }
+        if (kind instanceof BiplaneSqlParser.RenameSchemaContext rename) {
+            return ObjectBuilder.renameSchema(rename);
+        }
+        if (kind instanceof BiplaneSqlParser.RenameDatabaseContext rename) {
+            return new ObjectStatement.RenameDatabase(
+                    Names.name(rename.database), Names.name(rename.newName));
         }
         if (kind instanceof BiplaneSqlParser.DropTableContext drop) {
             return dropTable(drop);

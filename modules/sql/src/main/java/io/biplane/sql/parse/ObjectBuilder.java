@@ -5,6 +5,8 @@ import io.biplane.sql.ast.ObjectStatement.Word;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Query.TableName;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.types.Kind;
 
@@ -153,10 +155,16 @@ final class ObjectBuilder {
     }
 
     private static ObjectStatement alterType(BiplaneSqlParser.AlterTypeContext context) {
-        if (context.renameInType() != null) {
-            throw Unsupported.RENAME_OF
-                    .at(Names.position(context), "a type or an enum value")
-                    .toException();
+        BiplaneSqlParser.RenameInTypeContext rename = context.renameInType();
+        if (rename != null) {
+            TableName type = Names.table(context.tableName());
+            if (rename.newName != null) {
+                return new ObjectStatement.Rename(
+                        ObjectType.TYPE, false, type, Names.name(rename.newName));
+            }
+            RangeBuilder.expect("value", rename.word);
+            return new ObjectStatement.RenameValue(
+                    type, Names.string(rename.label), Names.string(rename.newLabel));
         }
         RangeBuilder.expect("value", context.word);
         boolean isBefore = context.side != null && Names.text(context.side).equals("before");
@@ -181,6 +189,18 @@ final class ObjectBuilder {
                         ? single(context.owner)
                         : Names.table(context.tableName()),
                 Optional.ofNullable(context.owner).map(Names::text));
+    }
+
+    static ObjectStatement renameSchema(BiplaneSqlParser.RenameSchemaContext context) {
+        TableName name = Names.table(context.tableName());
+        if (name.table().equals("public")) {
+            throw new SqlException(
+                    SqlState.INVALID_SCHEMA_NAME,
+                    "cannot modify schema \"public\"",
+                    name.position());
+        }
+        return new ObjectStatement.Rename(
+                ObjectType.SCHEMA, false, name, Names.name(context.newName));
     }
 
     private static TableName single(ParserRuleContext name) {

@@ -25,6 +25,13 @@ final class ObjectUnparser {
             case ObjectStatement.Rename rename ->
                 rename.tag() + ifExists(rename.isIfExists()) + Unparser.table(rename.name())
                         + " RENAME TO " + Unparser.name(rename.newName().text());
+            case ObjectStatement.RenameDatabase rename ->
+                "ALTER DATABASE " + Unparser.name(rename.name().text()) + " RENAME TO "
+                        + Unparser.name(rename.newName().text());
+            case ObjectStatement.RenameValue rename ->
+                "ALTER TYPE " + Unparser.table(rename.name()) + " RENAME VALUE "
+                        + ExprUnparser.quoted(rename.label()) + " TO "
+                        + ExprUnparser.quoted(rename.newLabel());
             case ObjectStatement.CreateView create ->
                 created(create.isOrReplace() ? "OR REPLACE VIEW" : "VIEW", create)
                         + query(create.columns(), create.query());

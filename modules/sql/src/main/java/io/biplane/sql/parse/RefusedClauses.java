@@ -42,10 +42,6 @@ final class RefusedClauses implements ParseTreeListener {
         return switch (rule) {
             // Tables
             // Schema changes
-            case BiplaneSqlParser.RULE_alterPrimaryKey -> "ALTER PRIMARY KEY";
-            case BiplaneSqlParser.RULE_parameterChange -> "changing a storage parameter";
-            case BiplaneSqlParser.RULE_renameSchema -> "renaming a schema";
-            case BiplaneSqlParser.RULE_renameDatabase -> "renaming a database";
             // Expressions
             case BiplaneSqlParser.RULE_annotation -> "a type annotation";
             case BiplaneSqlParser.RULE_createExtension -> "CREATE EXTENSION";

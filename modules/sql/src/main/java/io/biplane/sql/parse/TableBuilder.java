@@ -7,17 +7,16 @@ import io.biplane.sql.ast.IndexOptions;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.StorageParameter;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -58,26 +57,20 @@ final class TableBuilder {
         for (int i = 0; i < families.size(); i++) {
             assign(families.get(i), i, columns);
         }
-        List<Name> ignored = new ArrayList<>();
-        boolean isSchemaLocked = false;
-        if (context.storageParameters() != null) {
-            for (BiplaneSqlParser.StorageParameterContext parameter :
-                    context.storageParameters().storageParameter()) {
-                if (Names.text(parameter.name()).equals("schema_locked")) {
-                    isSchemaLocked = isOn(parameter);
-                } else {
-                    ignored.add(ignored(parameter));
-                }
-            }
-        }
+        List<StorageParameter> parameters = context.storageParameters() == null
+                ? List.of()
+                : parameters(context.storageParameters());
         return new Statement.CreateTable(
                 context.IF() != null,
                 Names.table(context.tableName()),
                 columns,
                 constraints,
                 indexes,
-                ignored,
-                isSchemaLocked);
+                parameters.stream()
+                        .map(StorageParameter::name)
+                        .filter(TableBuilder::isIgnored)
+                        .toList(),
+                parameters.stream().filter(one -> !isIgnored(one.name())).toList());
     }
 
     /** NOT VALID has no effect, because the table has no rows. */
@@ -125,22 +118,6 @@ final class TableBuilder {
         }
     }
 
-    private static boolean isOn(BiplaneSqlParser.StorageParameterContext parameter) {
-        String value = parameter.expr() == null
-                ? "on"
-                : parameter.expr().getText().replace("'", "").toLowerCase(Locale.ROOT);
-        return switch (value) {
-            case "on", "true", "t" -> true;
-            case "off", "false", "f" -> false;
-            default ->
-                throw new SqlException(
-                        SqlState.INVALID_PARAMETER_VALUE,
-                        "parameter \"" + Names.text(parameter.name())
-                                + "\" requires a Boolean value",
-                        Names.position(parameter));
-        };
-    }
-
     static ShowDefinitions showAll(BiplaneSqlParser.ShowCreateAllContext context) {
         if (context.kind == null) {
             return context.TABLES() == null
@@ -156,6 +133,25 @@ final class TableBuilder {
         return ShowDefinitions.CreateAll.TYPES;
     }
 
+    ConstraintDefinition.PrimaryKey primaryKey(BiplaneSqlParser.AlterPrimaryKeyContext context) {
+        return IndexBuilder.primaryKey(
+                Optional.empty(),
+                IndexBuilder.keyColumns(context.nameList()),
+                context.hashSharding(),
+                context.indexParameters(),
+                Names.position(context));
+    }
+
+    List<StorageParameter> parameters(BiplaneSqlParser.StorageParametersContext context) {
+        return context.storageParameter().stream()
+                .map(one -> new StorageParameter(
+                        Names.name(one.name()),
+                        one.expr() == null
+                                ? new Expr.StringLiteral("on", Names.position(one))
+                                : exprs.expr(one.expr())))
+                .toList();
+    }
+
     private static void rejectSecondPrimaryKey(
             List<ConstraintDefinition> earlier, ConstraintDefinition next) {
         if (next instanceof ConstraintDefinition.PrimaryKey
@@ -168,14 +164,8 @@ final class TableBuilder {
     }
 
     /** Source: CockroachDB takes the same without effect ("CREATE TABLE", storage parameters). */
-    private static Name ignored(BiplaneSqlParser.StorageParameterContext parameter) {
-        Name name = Names.name(parameter.name());
-        if (!name.text().equals("fillfactor") && !name.text().startsWith("autovacuum_")) {
-            throw Unsupported.TABLE_ELEMENT
-                    .at(Names.position(parameter), name.text())
-                    .toException();
-        }
-        return name;
+    private static boolean isIgnored(Name parameter) {
+        return parameter.text().equals("fillfactor") || parameter.text().startsWith("autovacuum_");
     }
 
     /** @param constraints takes those that are written on the column, except NOT NULL */

@@ -3,6 +3,7 @@ package io.biplane.sql.parse;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
+import io.biplane.sql.ast.StorageParameter;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -74,5 +75,9 @@ final class TableUnparser {
                         + " ON DELETE " + key.onDelete().text()
                         + " ON UPDATE " + key.onUpdate().text();
         };
+    }
+
+    static String parameter(StorageParameter parameter) {
+        return Unparser.name(parameter.name().text()) + " = " + Unparser.unparse(parameter.value());
     }
 }

@@ -90,9 +90,7 @@ public final class Unparser {
                                 indexWords(index.isUnique(), index.options()) + index(index)));
                 List<String> parameters = new ArrayList<>();
                 create.ignored().forEach(one -> parameters.add(name(one.text())));
-                if (create.isSchemaLocked()) {
-                    parameters.add("schema_locked = true");
-                }
+                create.parameters().forEach(one -> parameters.add(TableUnparser.parameter(one)));
                 yield "CREATE TABLE " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
                         + table(create.name()) + " (" + String.join(", ", elements) + ")"
                         + (parameters.isEmpty()

@@ -59,10 +59,13 @@ public record DerivedColumns(List<PhysicalPlan.Set> computed, List<PhysicalPlan.
         return changed;
     }
 
-    /** Sets the computed columns of {@code row}. */
+    /**
+     * Sets the computed columns of {@code row}. The session is kept out, so that every writer
+     * converts a time to another type as the backfill does.
+     */
     public void compute(Object[] row, EvalContext eval) {
         for (PhysicalPlan.Set set : computed) {
-            row[set.ordinal()] = eval.evaluator(set.value()).evaluate(row, eval);
+            row[set.ordinal()] = eval.evaluator(set.value()).evaluate(row, eval.withoutSession());
         }
     }
 

@@ -78,4 +78,10 @@ public record EvalContext(
     public Evaluator[] evaluators(List<Scalar> scalars) {
         return evaluators.of(scalars);
     }
+
+    /** The same with the default time zone and styles, and no session to ask. */
+    public EvalContext withoutSession() {
+        return new EvalContext(
+                parameters, nowMicros, rowIds, arguments, evaluators, SessionInfo.NONE, steps);
+    }
 }

@@ -184,6 +184,9 @@ record ObjectRules(
                             TableChange.SetProperty _,
                             TableChange.SetNotNull _,
                             TableChange.DropNotNull _,
+                            TableChange.AlterPrimaryKey _,
+                            TableChange.SetParameters _,
+                            TableChange.ResetParameters _,
                             TableChange.DropConstraint _,
                             TableChange.RenameConstraint _,
                             TableChange.ValidateConstraint _ -> {}
@@ -239,6 +242,17 @@ record ObjectRules(
             }
             case ObjectStatement.AddValue add ->
                 find(ObjectType.TYPE, add.name()).ifPresent(type -> of(type).requireOwner(user));
+            case ObjectStatement.RenameValue rename ->
+                find(ObjectType.TYPE, rename.name()).ifPresent(type -> of(type).requireOwner(user));
+            // It also needs the system privilege CREATEDB.
+            case ObjectStatement.RenameDatabase rename ->
+                catalog.database(rename.name().text())
+                        .ifPresent(database -> Securable.of(database).require(user, DROP));
+            case ObjectStatement.Rename rename
+            when rename.type() == ObjectType.SCHEMA ->
+                find(rename.type(), rename.name())
+                        .ifPresent(
+                                schema -> Securable.of(parent(schema), schema).requireOwner(user));
             case ObjectStatement.Rename rename ->
                 find(rename.type(), rename.name()).ifPresent(object -> {
                     checkDrop(object);

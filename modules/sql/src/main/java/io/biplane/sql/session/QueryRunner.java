@@ -158,6 +158,7 @@ final class QueryRunner {
                     attempt == 0 ? transaction.nextStatement(variables) : open.kv(),
                     bounds.resources(run.work()));
             guard(transaction.toGuard(plan), kv);
+            server.catalogStore().guardConverting(kv, plan.tables());
             server.catalogStore().readBy(kv, plan.tables());
             KvSavepoint start = kv.savepoint();
             Promise<StatementResult> result = execute(
@@ -374,6 +375,7 @@ final class QueryRunner {
         if (plan.isWrite() && plan.tables().size() > 1) {
             guard(new ReadTables().before(plan, Collections.emptySet()), kv);
         }
+        server.catalogStore().guardConverting(kv, plan.tables());
         if (plan.tables().size() > 1) {
             server.catalogStore().readBy(kv, plan.tables());
         }

@@ -13,6 +13,7 @@ import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.RowTtl;
 import io.biplane.sql.ddl.CopiedRows;
 import io.biplane.sql.ddl.GrantTargets;
 import io.biplane.sql.ddl.IntegerTypes;
@@ -140,6 +141,7 @@ final class SchemaRunner {
         }
         controlPlane.checkSchemaChange();
         return statement instanceof Statement.CreateDatabase
+                        || statement instanceof ObjectStatement.RenameDatabase
                 ? bounds.cancellation()
                         .orCancelled(controlPlane.require(SystemPrivilege.CREATEDB))
                         .flatMap(allowed -> change(statement, open, work))
@@ -249,10 +251,29 @@ final class SchemaRunner {
             Promise<Unit> published = commit(kv)
                     .andThen(() -> buffered.outcome() instanceof TableChanges.Pending pending
                             ? complete(pending)
-                            : controlPlane.tellOfTables(isReplacing(statement, buffered)));
+                            : controlPlane.tellOfTables(isReplacing(statement, buffered)))
+                    .andThen(() -> scheduleTtl(statement));
             return bounds.awaitChange(SCHEMA_CHANGE, published)
                     .map(_ -> StatementResult.done(buffered.tag(), work));
         });
+    }
+
+    /**
+     * The servers' polls do the same a moment later, too late for a SHOW SCHEDULES that follows.
+     */
+    private Promise<Unit> scheduleTtl(Statement.Schema statement) {
+        boolean mayHaveChanged = statement instanceof Statement.CreateTable create
+                ? create.parameters().stream()
+                        .anyMatch(one -> one.name().text().startsWith(RowTtl.TTL))
+                : statement instanceof TableChange.Alter alter
+                        && alter.actions().stream()
+                                .anyMatch(action -> action instanceof TableChange.SetParameters
+                                        || action instanceof TableChange.ResetParameters);
+        return controlPlane
+                .schemaJobs()
+                .filter(_ -> mayHaveChanged)
+                .map(SchemaJobs::scheduleTtl)
+                .orElseGet(Promise::done);
     }
 
     /** The changes of one table run one after another. */

@@ -36,6 +36,10 @@ class OnlineChangeTest {
             PRIMARY KEY | ALTER TABLE t DROP x, ADD CHECK (b >= 0)                       | ''    | k >= 0
             UNIQUE      | ALTER TABLE t ADD PRIMARY KEY (k)                              | ''    | k >= 0
             UNIQUE      | ALTER TABLE t ADD PRIMARY KEY (b)                              | 23505 | k >= 0
+            PRIMARY KEY | ALTER TABLE t ALTER b SET NOT NULL, ALTER PRIMARY KEY USING COLUMNS (b) | 23505 | k >= 0
+            PRIMARY KEY | ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (b) USING HASH, ADD UNIQUE (k), ADD UNIQUE (x, b) | 23505 | x = 0 AND b >= 0
+            PRIMARY KEY | ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (b), ADD UNIQUE (k), ADD UNIQUE (x, b) | 23505 | x = 0 AND b >= 0
+            PRIMARY KEY | ALTER TABLE t ALTER b TYPE INT8 USING b + 0                   | ''    | k >= 0
             """)
     void when_rowsChangeMeanwhile_then_everyIndexHasTheRowsThatWereWritten(
             String key, String change, String possibleError, String indexed) {
@@ -146,11 +150,11 @@ class OnlineChangeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ALTER TABLE t ALTER b TYPE TEXT                    | 0A000
-            ALTER TABLE t ALTER b TYPE INT4                    | 0A000
-            ALTER TABLE t ALTER b TYPE INT8 USING b + 1        | 0A000
-            ALTER TABLE t ALTER s TYPE VARCHAR(2)              | 0A000
-            ALTER TABLE t ALTER p TYPE CHAR(5)                 | 0A000
+            ALTER TABLE t ALTER k TYPE TEXT                    | 0A000
+            ALTER TABLE t ALTER s TYPE INT4                    | 42804
+            ALTER TABLE t ALTER b TYPE INT8 USING random()     | 0A000
+            ALTER TABLE t RENAME s TO u, ALTER u TYPE CHAR(2)  | 0A000
+            ALTER TABLE t ALTER p TYPE CHAR(5), DROP s         | 0A000
             ALTER TABLE t DROP k                               | 0A000
             ALTER TABLE t DROP CONSTRAINT t_pkey               | 0A000
             ALTER TABLE t DROP b, ADD b INT8                   | 0A000

@@ -3,6 +3,8 @@ package io.biplane.sqlserver.job;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.sql.ast.JobStatement;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.Null;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
@@ -120,6 +122,13 @@ public final class Schedules {
     }
 
     private void drop(KvTransaction transaction, ScheduleRecord schedule) {
+        if (TtlSchedules.isTtl(schedule)) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "cannot drop a row level TTL schedule")
+                    .hint("Use ALTER TABLE ... RESET (ttl), or pause the schedule.")
+                    .toException();
+        }
         table.delete(transaction, schedule);
         ProtectedTimestamps.release(transaction, context.server().tenant(), schedule.id());
     }

@@ -95,6 +95,11 @@ public final class SchemaChangeJobs implements SchemaJobs {
                                 : PAUSED_POLL));
     }
 
+    @Override
+    public Promise<Unit> scheduleTtl() {
+        return new TtlSchedules(context).reconcile();
+    }
+
     /**
      * Has a table's pending change rolled back if it has no job. That happens to restored tables,
      * because backups hold no jobs.

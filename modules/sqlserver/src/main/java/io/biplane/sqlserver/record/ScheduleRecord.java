@@ -33,6 +33,11 @@ public record ScheduleRecord(
                 id, spec, next, createdAtNanos, nextRunAtNanos, state, lastJobId, payload);
     }
 
+    public ScheduleRecord with(ScheduleSpec next) {
+        return new ScheduleRecord(
+                id, next, owner, createdAtNanos, nextRunAtNanos, state, lastJobId, payload);
+    }
+
     public ScheduleRecord paused() {
         return new ScheduleRecord(
                 id, spec, owner, createdAtNanos, OptionalLong.empty(), state, lastJobId, payload);

@@ -1,9 +1,11 @@
 package io.biplane.sqlserver.record;
 
+import io.biplane.sql.admin.Cron;
+
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The part of a schedule that never changes.
+ * The part of a schedule that its runs do not change.
  *
  * @param jobType the type of the jobs that it starts
  * @param command what it runs, as SHOW SCHEDULES prints it; must hold no credentials

@@ -5,6 +5,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.keys.TenantKeys;
+import io.biplane.sql.admin.Cron;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.types.Bytes;

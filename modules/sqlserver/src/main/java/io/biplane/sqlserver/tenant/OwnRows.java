@@ -82,6 +82,10 @@ record OwnRows(
         for (KvResponse.Row row : ofDescriptors(responses)) {
             if (descriptorSpan.contains(row.key())) {
                 descriptors.put(row.key(), DescriptorCodec.version(row.value()));
+                if (DescriptorCodec.mayHaveChange(row.value())
+                        && DescriptorCodec.decode(row.value()).isConverting()) {
+                    unleasable.add(row.key());
+                }
             } else {
                 unleasable.add(CatalogKeys.markedDescriptor(prefix, row.key()));
             }

@@ -42,6 +42,7 @@ import io.biplane.sqlserver.job.JobRunner;
 import io.biplane.sqlserver.job.JobScheduler;
 import io.biplane.sqlserver.job.Retention;
 import io.biplane.sqlserver.job.SchemaChangeJobs;
+import io.biplane.sqlserver.job.TtlSchedules;
 import io.biplane.sqlserver.record.JobQueue;
 import io.biplane.sqlserver.record.ReaderTime;
 import io.biplane.sqlserver.record.TenantRecord;
@@ -87,6 +88,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     private final InstancesPoll instances;
     private final JobRegistry jobs;
     private final OrphanedChanges orphans;
+    private final TtlWatch ttl;
     private final JobScheduler scheduler;
     private final Retention retention;
     private final RpcServices rpc;
@@ -171,6 +173,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 ControlContext.of(ControlContext.NODE_USER, kv, coordinator, state, sleeps);
         this.instances = new InstancesPoll(tenant.id());
         this.orphans = new OrphanedChanges(new SchemaChangeJobs(own, () -> {}));
+        this.ttl = new TtlWatch(new TtlSchedules(own));
         this.jobs = new JobRegistry(
                 context,
                 own,
@@ -317,6 +320,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 startDue(polled);
                 if (leases.held().isPresent()) {
                     orphans.onPoll(OwnRows.ofDescriptors(ok.responses()));
+                    ttl.onPoll(rows.descriptors(), OwnRows.ofDescriptors(ok.responses()));
                 }
             }
         } else {

@@ -92,11 +92,17 @@ final class EnumKind extends Kind {
 
     @Override
     public void writeKey(KeyWriter writer, Object value) {
-        writer.float8(((EnumValue) value).order()).bytes(toBinary(value));
+        EnumValue typed = (EnumValue) value;
+        writer.float8(typed.order())
+                .bytes(definition.storedLabel(typed).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
     public Object readKey(KeyReader reader) {
-        return new EnumValue(reader.float8(), new String(reader.bytes(), StandardCharsets.UTF_8));
+        EnumValue stored =
+                new EnumValue(reader.float8(), new String(reader.bytes(), StandardCharsets.UTF_8));
+        return definition.storedLabels().containsKey(stored.order())
+                ? definition.at(stored.order()).orElseThrow()
+                : stored;
     }
 }

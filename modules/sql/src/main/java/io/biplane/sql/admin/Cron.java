@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.record;
+package io.biplane.sql.admin;
 
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;

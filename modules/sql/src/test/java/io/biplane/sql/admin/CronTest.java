@@ -1,4 +1,4 @@
-package io.biplane.sqlserver.record;
+package io.biplane.sql.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
