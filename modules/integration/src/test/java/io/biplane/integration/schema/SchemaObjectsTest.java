@@ -137,13 +137,13 @@ class SchemaObjectsTest {
                     "USE shop",
                     "DROP TABLE app.orders CASCADE",
                     "SET search_path = app",
-                    "RESTORE TABLE orders FROM LATEST IN " + URI);
+                    "RESTORE TABLE orders, public.codes FROM LATEST IN " + URI);
             assertThat(answer(
                             root, "INSERT INTO orders (state) VALUES ('paid'::state) RETURNING *"))
                     .isEqualTo("[[3, 12, 103, paid]]");
             sessions.root(
-                    "BACKUP TABLE orders INTO 's3://bucket/one'",
-                    "RESTORE TABLE orders FROM LATEST IN 's3://bucket/one' WITH into_db = 'postgres'");
+                    "BACKUP TABLE orders, public.codes INTO 's3://bucket/one'",
+                    "RESTORE TABLE orders, public.codes FROM LATEST IN 's3://bucket/one' WITH into_db = 'postgres'");
             assertThat(answer(root, "INSERT INTO postgres.app.orders DEFAULT VALUES RETURNING *"))
                     .isEqualTo("[[4, 13, 104, new]]");
 
@@ -263,7 +263,7 @@ class SchemaObjectsTest {
             assertThat(answer(root, "DROP USER ada")).startsWith("2BP01");
 
             // The job's backfill takes no values.
-            assertThat(answer(root, "ALTER TABLE app.orders ADD n INT8 DEFAULT nextval('codes')"))
+            assertThat(answer(root, "ALTER TABLE app.orders ADD m INT8 DEFAULT nextval('codes')"))
                     .startsWith("0A000 filling a new column from a sequence");
         }
     }
