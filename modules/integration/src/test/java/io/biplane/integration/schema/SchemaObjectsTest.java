@@ -269,6 +269,24 @@ class SchemaObjectsTest {
     }
 
     @Test
+    void when_aForeignKeyLeadsToATableThatTheUserCannotSee_then_onlyItsNameIsShown() {
+        try (UserSessions sessions = sessions()) {
+            sessions.root(
+                    "CREATE TABLE parent (k INT8 PRIMARY KEY, secret INT8)",
+                    "CREATE TABLE child (p INT8 REFERENCES parent)",
+                    "GRANT SELECT ON child TO ada");
+            for (String show : List.of(
+                    "SHOW CREATE ALL TABLES",
+                    "SHOW CREATE TABLE child",
+                    "SHOW CONSTRAINTS FROM child")) {
+                assertThat(answer(sessions.ada, show))
+                        .contains("parent(k)")
+                        .doesNotContain("secret");
+            }
+        }
+    }
+
+    @Test
     void when_enumsCrossTheWire_then_theyHaveTheirOidAndAreLabelsInBothFormats() {
         try (TestCluster test = TestCluster.up(TestCluster.standard(TestCluster.V25_4))) {
             PortClient.Connection connection =

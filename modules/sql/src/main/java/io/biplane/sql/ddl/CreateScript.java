@@ -27,29 +27,35 @@ import java.util.stream.Stream;
  */
 @NullMarked
 final class CreateScript {
+    private final CatalogSnapshot listed;
     private final CatalogSnapshot catalog;
     private final TreeSet<Long> seen = new TreeSet<>();
     private final List<String> creations = new ArrayList<>();
     private final List<String> links = new ArrayList<>();
     private final List<String> validations = new ArrayList<>();
 
-    private CreateScript(CatalogSnapshot catalog) {
+    private CreateScript(CatalogSnapshot listed, CatalogSnapshot catalog) {
+        this.listed = listed;
         this.catalog = catalog;
     }
 
+    /** @param listed the part of {@code catalog} that the user may see */
     static List<String> of(
-            ShowDefinitions.CreateAll all, CatalogSnapshot catalog, long databaseId) {
+            ShowDefinitions.CreateAll all,
+            CatalogSnapshot listed,
+            CatalogSnapshot catalog,
+            long databaseId) {
         return switch (all) {
-            case TABLES -> new CreateScript(catalog).tables(databaseId);
+            case TABLES -> new CreateScript(listed, catalog).tables(databaseId);
             case SCHEMAS ->
                 Stream.concat(
                                 Stream.of(Securable.SCHEMA),
-                                catalog.objects(databaseId, ObjectType.SCHEMA).stream()
+                                listed.objects(databaseId, ObjectType.SCHEMA).stream()
                                         .map(TableDescriptor::name))
                         .map(name -> "CREATE SCHEMA " + Unparser.schema(name) + ";")
                         .toList();
             case TYPES ->
-                catalog.objects(databaseId, ObjectType.TYPE).stream()
+                listed.objects(databaseId, ObjectType.TYPE).stream()
                         .map(type -> ObjectLinks.enumOf(type).values().stream()
                                 .map(value ->
                                         Unparser.unparse(new Expr.StringLiteral(value.label(), 0)))
@@ -73,7 +79,9 @@ final class CreateScript {
     }
 
     private void add(TableDescriptor object) {
-        if (!object.info().type().isRelation() || !seen.add(object.id())) {
+        if (!object.info().type().isRelation()
+                || listed.table(object.id()).isEmpty()
+                || !seen.add(object.id())) {
             return;
         }
         if (ObjectLinks.isOfIdentity(catalog, object)) {

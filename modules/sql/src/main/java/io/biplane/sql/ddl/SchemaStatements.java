@@ -180,8 +180,17 @@ public final class SchemaStatements {
                 });
     }
 
-    /** Answers a SHOW from {@code catalog}. */
-    public static Table show(Statement.Schema statement, CatalogSnapshot catalog, SearchPath path) {
+    /**
+     * Answers a SHOW.
+     *
+     * @param catalog the objects that the user may see
+     * @param all also those that their definitions refer to
+     */
+    public static Table show(
+            Statement.Schema statement,
+            CatalogSnapshot catalog,
+            CatalogSnapshot all,
+            SearchPath path) {
         return switch (statement) {
             case ObjectStatement.Show show -> ObjectListing.show(show, catalog, path.database());
             case Statement.ShowDatabases _ -> DatabaseStatements.show(catalog);
@@ -196,7 +205,7 @@ public final class SchemaStatements {
             case Statement.ShowCreateTable show -> {
                 TableDescriptor table = TableNames.resolve(catalog, path, show.name());
                 String text = ObjectListing.createStatement(
-                        table, catalog, () -> TableText.create(catalog, table, _ -> true));
+                        table, all, () -> TableText.create(all, table, _ -> true));
                 yield new Table(
                         strings("table_name", "create_statement"),
                         List.<Object[]>of(new Object[] {table.name(), text}));
@@ -211,19 +220,20 @@ public final class SchemaStatements {
                                 TableNames.database(catalog, show.database()).id(),
                                 ObjectType.TABLE),
                         show.hasComments());
-            case ShowDefinitions.CreateAll all ->
+            case ShowDefinitions.CreateAll show ->
                 new Table(
                         strings("create_statement"),
                         CreateScript.of(
-                                        all,
+                                        show,
                                         catalog,
+                                        all,
                                         TableNames.database(catalog, new Name(path.database(), 0))
                                                 .id())
                                 .stream()
                                 .map(text -> new Object[] {text})
                                 .toList());
             case Statement.ShowConstraints show ->
-                ConstraintStatements.show(catalog, TableNames.resolve(catalog, path, show.name()));
+                ConstraintStatements.show(all, TableNames.resolve(catalog, path, show.name()));
             case Statement.ShowColumns show ->
                 columns(TableNames.resolve(catalog, path, show.name()));
             case Statement.CreateTable _,

@@ -428,7 +428,7 @@ final class SchemaRunner {
         }
         return statement instanceof PrivilegeStatement.ShowDefaults show
                 ? listing.defaults(show.defaults())
-                : SchemaStatements.show(statement, rules.listedBy(statement), view.path());
+                : SchemaStatements.show(statement, rules.listedBy(statement), catalog, view.path());
     }
 
     private static StatementResult result(SchemaStatements.Table table, WorkCounters work) {

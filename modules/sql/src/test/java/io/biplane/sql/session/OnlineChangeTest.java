@@ -34,6 +34,9 @@ class OnlineChangeTest {
             PRIMARY KEY | CREATE UNIQUE INDEX ON t (b)                                   | 23505 | b >= 0
             PRIMARY KEY | ALTER TABLE t ADD c INT8 NOT NULL DEFAULT 7, ADD UNIQUE (c, k) | ''    | c = 7
             PRIMARY KEY | ALTER TABLE t DROP x, ADD CHECK (b >= 0)                       | ''    | k >= 0
+            PRIMARY KEY | CREATE UNIQUE INDEX ON t (b) USING HASH                        | 23505 | b >= 0
+            PRIMARY KEY | ALTER TABLE t ADD c INT8 NOT NULL AS (b * 99 + k) STORED UNIQUE | ''   | c >= 0 AND c = b * 99 + k
+            UNIQUE      | ALTER TABLE t ADD PRIMARY KEY (k DESC) USING HASH              | ''    | k >= 0
             UNIQUE      | ALTER TABLE t ADD PRIMARY KEY (k)                              | ''    | k >= 0
             UNIQUE      | ALTER TABLE t ADD PRIMARY KEY (b)                              | 23505 | k >= 0
             PRIMARY KEY | ALTER TABLE t ALTER b SET NOT NULL, ALTER PRIMARY KEY USING COLUMNS (b) | 23505 | k >= 0
