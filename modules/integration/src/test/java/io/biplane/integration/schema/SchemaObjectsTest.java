@@ -274,6 +274,7 @@ class SchemaObjectsTest {
             sessions.root(
                     "CREATE TABLE parent (k INT8 PRIMARY KEY, secret INT8)",
                     "CREATE TABLE child (p INT8 REFERENCES parent)",
+                    "REVOKE CONNECT ON DATABASE defaultdb FROM public",
                     "GRANT SELECT ON child TO ada");
             for (String show : List.of(
                     "SHOW CREATE ALL TABLES",
