@@ -86,7 +86,9 @@ class GeneratedSchemasTest {
                     + " ADD COLUMN extra [INT AS (id + 1) STORED|SERIAL|DATE DEFAULT '2026-01-02'][| CREATE FAMILY g]",
             "ALTER TABLE " + TABLE + " [DROP " + COLUMN + " CASCADE|RENAME " + COLUMN
                     + " TO other|ALTER " + COLUMN + " SET NOT VISIBLE]",
-            "ALTER TABLE " + TABLE + " ADD PRIMARY KEY (id)" + HASH,
+            "ALTER TABLE " + TABLE
+                    + " [ADD PRIMARY KEY (id)|ALTER PRIMARY KEY USING COLUMNS (id DESC)]" + HASH,
+            "ALTER TABLE " + TABLE + " [ALTER b TYPE DECIMAL|SET (ttl_expire_after = '1 day')]",
             "COMMENT ON [TABLE " + TABLE + "|COLUMN " + TABLE + ".a] IS 'a; ''b'''",
             "CREATE VIEW [v|w] AS SELECT id FROM [v|" + TABLE + "|" + TABLE + "] WHERE id > 1",
             "SET serial_normalization = [rowid|sql_sequence]");
@@ -167,6 +169,12 @@ class GeneratedSchemasTest {
                     List.of(expand(columns + "(k[| DESC], n[| DESC])" + HASH + ")", random)));
             fancy.run(history.getFirst());
             for (int i = 0; i < 80; i++) {
+                if (i == 40) {
+                    history.add(expand(
+                            "ALTER TABLE t ALTER PRIMARY KEY USING COLUMNS (n, k[| DESC])" + HASH,
+                            random));
+                    fancy.run(history.getLast());
+                }
                 if (i % 20 == 10) {
                     history.add(expand(
                             "CREATE INDEX ON t [(a[| DESC][|, k])" + HASH
