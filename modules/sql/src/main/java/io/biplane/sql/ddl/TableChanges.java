@@ -274,6 +274,10 @@ public final class TableChanges {
 
     /** The text of an action that has made {@code table}, in a form that needs no session. */
     private static String portable(Action action, TableDescriptor table) {
+        if (action instanceof TableChange.SetOnUpdate set && set.value().isPresent()) {
+            return "ALTER COLUMN " + Unparser.name(set.column().text()) + " SET ON UPDATE "
+                    + TableEditor.column(table, set.column()).onUpdateSql().orElseThrow();
+        }
         if (action instanceof TableChange.SetType set) {
             return "ALTER COLUMN " + Unparser.name(set.column().text()) + " TYPE "
                     + TableEditor.column(table, set.column()).type();
