@@ -68,6 +68,8 @@ final class MetricWatch {
                 OptionalDouble.of(recorder.countSinceZero(events.stateChange()));
             case Metric.RangesWithoutQuorum _ ->
                 OptionalDouble.of(Availability.withoutQuorum(world.clusters()).size());
+            case Metric.UnderreplicatedTime _ ->
+                OptionalDouble.of(recorder.underreplicatedNanos(0, nowNanos));
             case Metric.StepDuration _ -> OptionalDouble.empty();
         };
     }

@@ -10,6 +10,7 @@ import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.NodeSpec;
+import io.biplane.scenario.model.PreloadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.SettingSpec;
 import io.biplane.scenario.model.StorageSpec;
@@ -229,7 +230,8 @@ public final class Translation {
                             kv.queries().readPercent(),
                             kv.queries().spanPercent(),
                             kv.queries().statements(),
-                            kv.valueBytes()));
+                            kv.valueBytes(),
+                            kv.isDeclared()));
         }
         if (spec instanceof WorkloadSpec.Bank bank) {
             return new BankWorkload(
@@ -323,7 +325,8 @@ public final class Translation {
                             : virtualCluster.ranges(),
                     splitSpans(scenario, scenario.fullName(spec, virtualCluster.name())),
                     Optional.of(virtualCluster.version()),
-                    assignments(virtualCluster.settings())));
+                    assignments(virtualCluster.settings()),
+                    virtualCluster.preload().map(PreloadSpec::ranges).orElse(0)));
         }
         EngineKind engine = spec.storage().engine() == StorageSpec.Engine.HEAP
                 ? EngineKind.HEAP

@@ -139,6 +139,7 @@ final class VariantOutcome {
     VariantResult result(Seen seen, boolean interrupted) {
         List<CheckResult> checks = new ArrayList<>();
         Set<String> remarks = new LinkedHashSet<>(timeline.remarks());
+        remarks.addAll(Preloading.remarks(scenario));
         for (Check check : scenario.expectations().always()) {
             CheckResult found = check(seen, check, interrupted);
             if (!check.isDefault() || found.outcome() != Outcome.UNKNOWN) {
@@ -540,6 +541,7 @@ final class VariantOutcome {
                         recorder::countBetween,
                         seen.streamMeasures(),
                         recorder.rangesWithoutQuorum(),
+                        recorder::underreplicatedNanos,
                         new Windows(scenario, fired, warmUps, untilNanos))
                 .evaluate(scenario.thresholds()).stream()
                         .map(bound -> interrupted && bound.untilNanos() >= untilNanos

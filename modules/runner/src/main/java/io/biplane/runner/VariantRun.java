@@ -42,6 +42,7 @@ import io.biplane.testbed.detail.Waited;
 import io.biplane.testbed.files.Recording;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.measure.Ticker;
+import io.biplane.testbed.metrics.RangeCensus;
 import io.biplane.testbed.observe.DecisionReading;
 import io.biplane.testbed.observe.MessageRecorder;
 import io.biplane.testbed.observe.RunRecorder;
@@ -75,8 +76,8 @@ final class VariantRun implements AutoCloseable {
     private static final long LEASES_NANOS = 20_000_000L;
 
     /**
-     * After so long without a fault or a change of a lease, leases are looked at only with the
-     * progress. Our choice: ten times the life of a lease.
+     * After so long without a fault or a change of a lease, leases are looked at once a second. Our
+     * choice: ten times the life of a lease.
      */
     private static final long LEASES_SETTLED_NANOS = 60_000_000_000L;
 
@@ -370,6 +371,7 @@ final class VariantRun implements AutoCloseable {
         private final boolean hasLanes = recording.isKept();
         private final boolean needsQuorums = scenario.thresholds().stream()
                 .anyMatch(bound -> bound.metric() instanceof Metric.RangesWithoutQuorum);
+        private final boolean needsReplication = scenario.asksForUnderreplication();
         private long at;
         /** Whether it did not get as far as it was led. */
         private boolean isCutShort;
@@ -462,9 +464,7 @@ final class VariantRun implements AutoCloseable {
         public void runUntil(long atNanos) {
             long end = reading.map(r -> r.end(atNanos)).orElse(atNanos);
             while (at < end && !request.interrupted().getAsBoolean()) {
-                boolean looksClosely =
-                        hasLanes && at - recorder.leasesStirredAtNanos() < LEASES_SETTLED_NANOS;
-                long look = looksClosely ? LEASES_NANOS : PROGRESS_NANOS;
+                long look = looksClosely() ? LEASES_NANOS : PROGRESS_NANOS;
                 long boundary = at / PROGRESS_NANOS * PROGRESS_NANOS + PROGRESS_NANOS;
                 long latest = Math.min(
                         Math.min(boundary, end),
@@ -478,11 +478,15 @@ final class VariantRun implements AutoCloseable {
             isCutShort |= at < atNanos;
         }
 
+        private boolean looksClosely() {
+            return hasLanes && at - recorder.leasesStirredAtNanos() < LEASES_SETTLED_NANOS;
+        }
+
         /** @param goesOn whether it is sure that more follows */
         private void reached(boolean goesOn) {
             messages.reached(at);
             scraper.reached(at);
-            if (hasLanes) {
+            if (hasLanes && (looksClosely() || at % SECOND_NANOS == 0)) {
                 recorder.lookAtLeases(at, world.clusters()::serves);
             }
             if (goesOn && at >= Math.min(seconds.nextAtNanos(), rows.nextAtNanos())) {
@@ -491,6 +495,12 @@ final class VariantRun implements AutoCloseable {
             }
             if (at % SECOND_NANOS == 0) {
                 world.sweep();
+                if (needsReplication
+                        && clusters().all().stream()
+                                .anyMatch(cluster ->
+                                        !RangeCensus.underreplicated(cluster).isEmpty())) {
+                    recorder.underreplicated(at);
+                }
                 if (hasLanes || needsQuorums) {
                     recorder.lookAtQuorums(at, Availability.withoutQuorum(clusters()));
                 }
@@ -524,6 +534,7 @@ final class VariantRun implements AutoCloseable {
         }
         Convergence convergence = new Convergence(world.clusters(), targets::nameOf);
         simulation().runUntil(Math.min(latest, simulation().nowNanos() + CALM_NANOS));
+        world.speedUpFinalReads();
         loads.readFinalState();
         world.invariants().runAtEnd();
         world.await(convergence, patienceNanos);

@@ -27,6 +27,7 @@ import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ObjectStoreSpec;
 import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
@@ -202,6 +203,7 @@ final class World {
             throw new SetUpFailed("a lease was not on the node that 'replicas' names for it"
                     + " after 120 virtual seconds");
         }
+        Preloading preloading = new Preloading(scenario, clusters, simulation);
         Translation.inOrderOfTables(scenario).forEach(load -> loads.setUp(load.name()));
         scenario.setUp().forEach(file -> SqlSetUp.run(file, clusters));
         for (int i = 0; i < scenario.clusters().size(); i++) {
@@ -212,6 +214,18 @@ final class World {
             ZoneSetUp.run(scenario.clusters().get(i).storage().zones(), hasOwnZones, cluster);
         }
         streams.setUp();
+        preloading.fill(streams.watch(), restores);
+    }
+
+    /** Lifts the limits of disks if declared values would make the final reads take hours. */
+    void speedUpFinalReads() {
+        if (scenario.loads().stream()
+                .anyMatch(
+                        load -> load.workload() instanceof WorkloadSpec.Kv kv && kv.isDeclared())) {
+            clusters.machines()
+                    .forEach(node ->
+                            node.host().disk().device(DeviceSpec.defaults().unlimited()));
+        }
     }
 
     /** Compares ranges with their zones now, if the scenario asks for {@code zones_obeyed}. */

@@ -110,7 +110,10 @@ class GoldenRunsCoverageTest {
                 (word, file) -> isHeldAndBroken(file, "[a-z]+(\\.[a-z]+)?\\." + word + " "));
         assertCovered(
                 "measure/",
-                Stream.of("duration", Metric.RangesWithoutQuorum.WORD),
+                Stream.of(
+                        "duration",
+                        Metric.RangesWithoutQuorum.WORD,
+                        Metric.UnderreplicatedTime.WORD),
                 (word, file) -> isHeldAndBroken(file, word));
         assertCovered(
                 "measure/", Stream.of("count"), (word, file) -> isHeldAndBroken(file, "count\\("));
@@ -120,8 +123,9 @@ class GoldenRunsCoverageTest {
                 (word, file) -> Arrays.stream(StreamMetric.values())
                         .allMatch(metric -> isHeldAndBroken(file, "dr\\." + metric.word() + " ")));
         assertThat(Metric.class.getPermittedSubclasses())
-                .as("kinds of measures: of a load, of a stream, of events, of quorums, of a step")
-                .hasSize(5);
+                .as(
+                        "kinds of measures: of a load, of a stream, of events, of quorums, of replicas, of a step")
+                .hasSize(6);
     }
 
     @Test

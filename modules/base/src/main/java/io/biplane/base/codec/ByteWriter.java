@@ -22,6 +22,9 @@ public class ByteWriter {
     private byte[] buffer;
     private int length;
 
+    /** What the fillers in the counted bytes leave out; 0 unless it is a counting writer. */
+    private long omittedBytes;
+
     public ByteWriter(int capacityBytes) {
         this(false, new byte[Math.max(16, capacityBytes)]);
     }
@@ -44,6 +47,16 @@ public class ByteWriter {
     /** Bytes written, or counted, so far. */
     public final int length() {
         return length;
+    }
+
+    /** Of a counting writer: what the {@link DeclaredLength} of its bytes exceeds them by. */
+    public final long omittedBytes() {
+        return omittedBytes;
+    }
+
+    /** Counts what fillers leave out of content that a counting writer has skipped. */
+    public final void omit(long bytes) {
+        omittedBytes += isCounting ? bytes : 0;
     }
 
     /** Makes room for {@code more} bytes and counts them; the offset they begin at. */
@@ -162,7 +175,9 @@ public class ByteWriter {
     /** The bytes alone; the reader has to know how many. */
     public final ByteWriter raw(byte[] value) {
         int at = advance(value.length);
-        if (!isCounting) {
+        if (isCounting) {
+            omittedBytes += DeclaredLength.omitted(value);
+        } else {
             System.arraycopy(value, 0, buffer, at, value.length);
         }
         return this;

@@ -5,6 +5,7 @@ import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.ScenarioFlags;
+import io.biplane.cli.lint.CostCheck;
 import io.biplane.cli.lint.MigrationLint;
 import io.biplane.report.export.JsonText;
 import io.biplane.scenario.language.InvalidScenario;
@@ -141,6 +142,7 @@ final class LintCommand implements Callable<Integer> {
         if (!found.isEmpty()) {
             throw new InvalidScenario(List.copyOf(found));
         }
+        new CostCheck(file.scenarios(file.seed())).check(Runtime.getRuntime().maxMemory());
         int others = file.hasChoices() ? OTHER_SEEDS : 0;
         for (long seed = 1; seed <= others; seed++) {
             try {
@@ -162,6 +164,8 @@ final class LintCommand implements Callable<Integer> {
         for (Scenario scenario : file.scenarios(file.seed())) {
             notes.addAll(environment.engine().get().notes(scenario));
         }
+        notes.addAll(new CostCheck(file.scenarios(file.seed()))
+                .notes(Runtime.getRuntime().maxMemory()));
         return notes.stream().sorted(Note.IN_FILE_ORDER).toList();
     }
 
@@ -172,6 +176,7 @@ final class LintCommand implements Callable<Integer> {
                         expanded
                                 ? file.expanded(file.seed())
                                 : file.file() + ": ok, "
-                                        + file.scenarios(file.seed()).size() + " variant(s)\n");
+                                        + file.scenarios(file.seed()).size() + " variant(s), "
+                                        + new CostCheck(file.scenarios(file.seed())).text() + "\n");
     }
 }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.internal.AdaptMessage;
 
 import io.biplane.base.codec.CorruptDataException;
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kernel.host.WireMessage;
@@ -71,9 +72,9 @@ final class Framing {
         WireWriter out = WireWriter.encoding();
         byte[] frame = codecs.get().frame(out, to, wire.get());
         int size = bytes(to, message);
-        if (frame.length != size) {
-            throw new InvariantViolation(wire.get().getClass().getName() + " takes " + frame.length
-                    + " bytes, its codec counts " + size);
+        if (DeclaredLength.of(frame) != size) {
+            throw new InvariantViolation(wire.get().getClass().getName() + " takes "
+                    + DeclaredLength.of(frame) + " bytes, its codec counts " + size);
         }
         Iterator<ActorRef<?>> written = out.refs().iterator();
         // An actor that has stopped may still be told something, which then travels and is lost:

@@ -138,7 +138,7 @@ final class TcpSender extends SimEvent {
     }
 
     static int segments(int bytes) {
-        return Math.max(1, (bytes + SEGMENT_BYTES - 1) / SEGMENT_BYTES);
+        return Math.max(1, Math.ceilDiv(bytes, SEGMENT_BYTES));
     }
 
     boolean isOfSession() {
@@ -238,7 +238,7 @@ final class TcpSender extends SimEvent {
         }
         double loss = isForgotten ? 1 : network.loss(from, to);
         int lost = 0;
-        for (int i = 0; i < segments; i++) {
+        for (int i = 0; i < segments && loss > 0; i++) {
             lost += isLost(loss) ? 1 : 0;
         }
         int arrived = segments - lost;
@@ -252,7 +252,7 @@ final class TcpSender extends SimEvent {
         }
         if (sent.missing > 0 && arrived > 0) {
             sent.missing -= arrived;
-            int bytes = Math.min(sent.packet.bytes(), segments * SEGMENT_BYTES);
+            int bytes = (int) Math.min(sent.packet.bytes(), (long) segments * SEGMENT_BYTES);
             sent.arrivesAtNanos = link.arrival(bytes, sent.passage.extraNanos());
         }
         return isHeard;

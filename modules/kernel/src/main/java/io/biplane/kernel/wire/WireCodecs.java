@@ -3,6 +3,7 @@ package io.biplane.kernel.wire;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.base.codec.CorruptDataException.Reason;
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.invariant.ViolationListener;
 import io.biplane.kernel.host.WireMessage;
@@ -66,13 +67,15 @@ public final class WireCodecs {
     // ------------------------------------------------------------------ writing
 
     /**
-     * Length of a message's frame, without making it.
+     * The {@link DeclaredLength} of a message's frame, without making it.
      *
      * @param sizes of the network it travels on
      * @param to writes the destination: {@link WireWriter#service} or {@link WireWriter#actor}
      */
     public int frameBytes(PathSizes sizes, Consumer<WireWriter> to, WireMessage message) {
-        return HEADER_BYTES + write(WireWriter.sizing(sizes), to, message).length();
+        WireWriter counted = write(WireWriter.sizing(sizes), to, message);
+        return (int) Math.min(
+                HEADER_BYTES + counted.length() + counted.omittedBytes(), Integer.MAX_VALUE);
     }
 
     /** A message's frame; {@code out} is fresh and knows afterwards which references it has. */

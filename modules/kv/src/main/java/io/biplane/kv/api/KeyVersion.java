@@ -1,5 +1,6 @@
 package io.biplane.kv.api;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 
@@ -18,6 +19,8 @@ public record KeyVersion(Key key, Timestamp at, Optional<byte[]> value) {
 
     /** The size of its key, timestamp and value. */
     public int bytes() {
-        return key.length() + TIMESTAMP_BYTES + (value.isPresent() ? value.get().length : 0);
+        return key.length()
+                + TIMESTAMP_BYTES
+                + (value.isPresent() ? DeclaredLength.of(value.get()) : 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.kv.api;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -441,9 +442,10 @@ public sealed interface KvRequest {
     /** The size of the keys and values that it stores, which the rate limiter charges. */
     default long writtenBytes() {
         return switch (this) {
-            case Put(Key key, byte[] value) -> key.length() + value.length;
-            case PutIfAbsent(Key key, byte[] value) -> key.length() + value.length;
-            case ConditionalPut(Key key, var _, byte[] value) -> key.length() + value.length;
+            case Put(Key key, byte[] value) -> key.length() + DeclaredLength.of(value);
+            case PutIfAbsent(Key key, byte[] value) -> key.length() + DeclaredLength.of(value);
+            case ConditionalPut(Key key, var _, byte[] value) ->
+                key.length() + DeclaredLength.of(value);
             case Ingest ingest ->
                 ingest.versions().stream().mapToLong(KeyVersion::bytes).sum();
             case Get _, Scan _, Delete _, Refresh _, Admin _, RangeStats _, OfTxn _, OfLocks _ -> 0;

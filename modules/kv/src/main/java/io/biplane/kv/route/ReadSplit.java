@@ -173,7 +173,8 @@ final class ReadSplit {
         Optional<Span> next = scan.reverse()
                 ? before(left, rows.resume().orElse(asked.start()))
                 : after(left, rows.resume().orElse(asked.end()));
-        if (item.rows.size() >= scan.maxRows()) {
+        // A range also ends a page that has too many bytes.
+        if (item.rows.size() >= scan.maxRows() || rows.resume().isPresent()) {
             Optional<Key> resume = next.map(span -> scan.reverse() ? span.end() : span.start());
             item.response = new KvResponse.Rows(item.rows, resume);
             item.left = Optional.empty();

@@ -2,6 +2,7 @@ package io.biplane.kvserver.admission;
 
 import akka.actor.typed.ActorRef;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.CpuAccount;
@@ -175,10 +176,10 @@ public final class Intake {
 
     private static long readBytes(KvResponse response) {
         return switch (response) {
-            case KvResponse.Value(var value) -> value.map(bytes -> bytes.length).orElse(0);
+            case KvResponse.Value(var value) -> value.map(DeclaredLength::of).orElse(0);
             case KvResponse.Rows(var rows, var _) ->
                 rows.stream()
-                        .mapToLong(row -> row.key().length() + row.value().length)
+                        .mapToLong(row -> row.key().length() + DeclaredLength.of(row.value()))
                         .sum();
             case KvResponse.Versions page ->
                 page.versions().stream().mapToLong(KeyVersion::bytes).sum();

@@ -1,5 +1,6 @@
 package io.biplane.kvserver.admission;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -56,7 +57,7 @@ public enum WorkPriority {
                 && batch.meta().isEmpty()
                 && requests.get(0) instanceof KvRequest.Refresh refresh
                 && requests.get(1) instanceof KvRequest.Put put
-                && put.key().length() + put.value().length <= HEARTBEAT_BYTES_MAX
+                && put.key().length() + DeclaredLength.of(put.value()) <= HEARTBEAT_BYTES_MAX
                 && refresh.span().equals(Span.of(put.key()))
                 && put.key()
                         .startsWith(TenantKeys.table(

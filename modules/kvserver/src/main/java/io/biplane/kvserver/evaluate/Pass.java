@@ -28,6 +28,9 @@ import java.util.TreeMap;
  * far. Lives for one evaluation.
  */
 final class Pass {
+    /** A scan's page ends here. Our choice: a quarter of a second of a disk's time. */
+    private static final long SCAN_BYTES_MAX = 32L << 20;
+
     private final Engine engine;
     private final Timestamp readAt;
     private final Timestamp uncertainTo;
@@ -148,7 +151,7 @@ final class Pass {
         Span span = scan.span();
         NavigableMap<Key, Optional<byte[]>> own =
                 written.subMap(span.start(), true, span.end(), false);
-        ScanLimits limits = ScanLimits.rows((long) scan.maxRows() + own.size());
+        ScanLimits limits = new ScanLimits((long) scan.maxRows() + own.size(), SCAN_BYTES_MAX);
         ScanResult found = scan.reverse()
                 ? engine.scanReverse(span, readAt, limits)
                 : engine.scan(span, readAt, limits);

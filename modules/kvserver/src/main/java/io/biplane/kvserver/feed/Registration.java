@@ -12,8 +12,10 @@ import io.biplane.storage.engine.WriteBatch;
 import io.biplane.storage.engine.WriteOperation;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** One consumer's position in the changes of a span that lies within one range. */
 public final class Registration {
@@ -137,14 +139,23 @@ public final class Registration {
 
     /** A scan is finished even after a gap, so that the slowest consumer still makes progress. */
     private Page scanPage(Engine engine, Scan running) {
+        // Later versions come from the buffer, or after a gap from the next scan. Sending them here
+        // too would make the scan chase the writers.
+        Timestamp upTo = hasGap ? running.closed() : Timestamp.MAX;
         Changes changes = engine.changes(
-                new Span(running.from(), span.end()), resolved, Timestamp.MAX, true, SCAN_PAGE);
+                new Span(running.from(), span.end()), resolved, upTo, true, SCAN_PAGE);
+        TreeSet<KeyVersion> buffered =
+                new TreeSet<>(Comparator.comparing(KeyVersion::key).thenComparing(KeyVersion::at));
+        buffered.addAll(buffer);
         scan = changes.resume().map(key -> new Scan(key, running.closed()));
         if (scan.isEmpty()) {
             resolved = resolved.max(running.closed());
         }
         return new Page(
-                changes.versions().stream().map(Registration::keyVersion).toList(),
+                changes.versions().stream()
+                        .map(Registration::keyVersion)
+                        .filter(version -> !buffered.contains(version))
+                        .toList(),
                 resolved,
                 changes.keysRead());
     }

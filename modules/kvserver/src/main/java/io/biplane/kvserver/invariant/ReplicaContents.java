@@ -7,6 +7,7 @@ import io.biplane.base.key.Span;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.replica.ReplicaObserver.Rows;
 import io.biplane.kvserver.replica.ReplicaObserver.ServingProbe;
+import io.biplane.storage.engine.SpanSnapshot;
 import io.biplane.storage.engine.Version;
 
 import java.util.Comparator;
@@ -18,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the replicas of running nodes hold at this instant. No look changes a run. */
+/** What the replicas of running nodes hold at this instant. Only {@link #preload} changes a run. */
 public final class ReplicaContents {
     private final TreeMap<RangeId, RangeWatch> ranges;
     private final Predicate<NodeId> isRunning;
@@ -62,6 +63,25 @@ public final class ReplicaContents {
         return newestFirst(range)
                 .flatMap(probe -> probe.versions(span).stream())
                 .findFirst();
+    }
+
+    /** Whether all replicas of a range run, and none of them is about to get a snapshot. */
+    public boolean isSettled(RangeDescriptor range) {
+        return !range.isChanging()
+                && range.replicas().stream()
+                        .allMatch(replica -> appliedIndex(range.id(), replica.node()) > 0
+                                && !awaitsSnapshot(range, replica.replicaId()));
+    }
+
+    /** Puts versions into all replicas of a {@linkplain #isSettled settled} range at once. */
+    public void preload(RangeDescriptor range, List<Version> versions) {
+        SpanSnapshot content = new SpanSnapshot(
+                List.of(),
+                List.of(),
+                versions,
+                List.of(),
+                versions.stream().mapToLong(Version::valueBytes).sum());
+        newestFirst(range).forEach(probe -> probe.preload(content));
     }
 
     private Stream<ServingProbe> newestFirst(RangeDescriptor range) {

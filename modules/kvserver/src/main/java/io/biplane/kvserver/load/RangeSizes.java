@@ -1,5 +1,6 @@
 package io.biplane.kvserver.load;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -8,6 +9,7 @@ import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.storage.engine.Engine;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -73,7 +75,7 @@ public final class RangeSizes {
         return new Measured(
                 span,
                 maxBytes,
-                bytes > maxBytes ? middle(span) : Optional.empty(),
+                bytes > maxBytes ? middle(span).filter(key -> !isPreloaded(key)) : Optional.empty(),
                 Math.max(maxBytes - bytes, bytes / GROWTH_DIVISOR));
     }
 
@@ -87,6 +89,12 @@ public final class RangeSizes {
                             TenantKeys.owner(middle), TenantKeys.FIRST_USER_TABLE_ID))
                     .filter(key -> span.contains(key) && bytes(new Span(key, span.end())) > 0);
         });
+    }
+
+    /** A terabyte in ranges of the usual size would cost a run thousands of Raft groups. */
+    private boolean isPreloaded(Key key) {
+        return engine.export(List.of(Span.of(key)), List.of()).versions().stream()
+                .anyMatch(version -> DeclaredLength.isPreloaded(version.value()));
     }
 
     private long bytes(Span span) {

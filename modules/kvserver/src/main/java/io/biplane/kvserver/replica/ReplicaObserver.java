@@ -16,6 +16,7 @@ import io.biplane.kvserver.liveness.SupportView;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.port.RaftObserver;
+import io.biplane.storage.engine.SpanSnapshot;
 import io.biplane.storage.engine.Version;
 
 import java.util.List;
@@ -147,6 +148,9 @@ public interface ReplicaObserver {
         default Optional<List<Version>> versions(Span span) {
             return Optional.empty();
         }
+
+        /** Puts versions on its disk without Raft, for a run's set-up. They take no time. */
+        default void preload(SpanSnapshot versions) {}
 
         /** What it holds; empty before it has anything. */
         default Optional<Rows> rows() {

@@ -20,7 +20,9 @@ import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.port.Ready;
 import io.biplane.raft.port.Role;
 import io.biplane.raft.progress.ProgressState;
+import io.biplane.storage.engine.SpanSnapshot;
 import io.biplane.storage.engine.Version;
+import io.biplane.storage.engine.WriteBatch;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +147,12 @@ final class Reporter {
         @Override
         public Optional<List<Version>> versions(Span span) {
             return Reporter.this.versions(span);
+        }
+
+        @Override
+        public void preload(SpanSnapshot versions) {
+            context.engine().apply(WriteBatch.builder().importSnapshot(versions).build());
+            context.engine().sync(_ -> {});
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.biplane.kvserver.replica;
 
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.kernel.host.Disk.SyncOutcome;
 import io.biplane.kvserver.apply.AppliedEntry;
 import io.biplane.raft.port.RaftStatus;
@@ -78,16 +79,25 @@ final class Truncation {
 
     /** The engine holds everything up to {@code appliedIndex} durably. */
     void onEngineSynced(long appliedIndex) {
+        long needed = neededFrom(appliedIndex);
         isSyncing = false;
         cutAtIndex = appliedIndex;
         bytesSinceCut = 0;
-        group.compact(Math.min(appliedIndex, neededFrom(appliedIndex)));
+        group.compact(Math.min(appliedIndex, needed));
+    }
+
+    /** Fewer of entries so large that they fill the byte limit several times. */
+    private long keptByFollower(long appliedIndex) {
+        long bytesMax = context.node().settings().config().replication().logTruncationBytes();
+        return bytesSinceCut < Math.max(bytesMax, DeclaredLength.BYTES_MAX)
+                ? KEPT_BY_FOLLOWER
+                : Math.min(KEPT_BY_FOLLOWER, PATIENCE * (appliedIndex - cutAtIndex));
     }
 
     private long neededFrom(long appliedIndex) {
         if (!group.core().isLeader()) {
             boolean keepsNone = Buggify.at(BuggifyPoint.LOG_CUT_EARLY);
-            return keepsNone ? appliedIndex : appliedIndex - KEPT_BY_FOLLOWER;
+            return keepsNone ? appliedIndex : appliedIndex - keptByFollower(appliedIndex);
         }
         RaftStatus status = group.core().status();
         long needed = appliedIndex;

@@ -339,7 +339,11 @@ final class SnapshotSender {
             return false;
         }
         long bytes = transfer.parts.get(transfer.next).bytes();
+        // Two parts that are larger than the window travel at once, so that both disks work.
+        boolean isSecondLargePart =
+                bytes > limits.windowBytes() && transfer.next == transfer.received + 1;
         return !transfer.hasUnacknowledged()
+                || isSecondLargePart
                 || transfer.unacknowledgedBytes + bytes
                         <= Math.min(transfer.window.bytes(), limits.windowBytes());
     }

@@ -1,5 +1,6 @@
 package io.biplane.node.files;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.kernel.disk.SimulatedVolumes;
 import io.biplane.kernel.host.Disk;
 import io.biplane.sql.types.Bytes;
@@ -50,8 +51,8 @@ public final class DiskFolder implements LocalFolder {
         Optional<Bytes> before = Optional.ofNullable(files.get(path));
         FileReply reply = request.applyTo(files);
         if (reply == FileReply.Status.DONE) {
-            long growthBytes =
-                    request.sizeBytes() - before.map(old -> old.array().length).orElse(0);
+            long growthBytes = request.sizeBytes()
+                    - before.map(old -> DeclaredLength.of(old.array())).orElse(0);
             volumes.written(
                     VOLUME,
                     growthBytes,

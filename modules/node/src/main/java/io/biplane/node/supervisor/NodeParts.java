@@ -33,11 +33,13 @@ import io.biplane.node.router.ConnectionRouter;
 import io.biplane.node.status.NodeTable;
 import io.biplane.node.status.StatusService;
 import io.biplane.recovery.backup.BackupJob;
+import io.biplane.recovery.backup.BackupService;
 import io.biplane.recovery.processor.ProcessorService;
 import io.biplane.recovery.producer.ProducerJob;
 import io.biplane.recovery.producer.ProducerService;
 import io.biplane.recovery.reader.ReaderJob;
 import io.biplane.recovery.restore.RestoreJob;
+import io.biplane.recovery.restore.RestoreService;
 import io.biplane.recovery.standby.IngestionJob;
 import io.biplane.recovery.statement.RecoveryStatements;
 import io.biplane.settings.kv.KvConfig;
@@ -291,7 +293,11 @@ final class NodeParts {
                 new TenantServerSetup.Rpc(
                         seat.cluster(),
                         boot.remoteAccess(),
-                        List.of(new ProducerService(), new ProcessorService())),
+                        List.of(
+                                new ProducerService(),
+                                new ProcessorService(),
+                                new BackupService(),
+                                new RestoreService())),
                 SqlCostModel.defaults(),
                 services,
                 List.of(

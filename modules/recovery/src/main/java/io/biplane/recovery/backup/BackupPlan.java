@@ -80,7 +80,11 @@ public record BackupPlan(
 
     /** The plan of a backup job. */
     public static BackupPlan of(JobRecord job) {
-        ByteReader in = new ByteReader(job.spec().payload());
+        return decode(job.spec().payload());
+    }
+
+    static BackupPlan decode(byte[] payload) {
+        ByteReader in = new ByteReader(payload);
         int format = in.version(FORMAT);
         return new BackupPlan(
                 in.text(),

@@ -7,7 +7,6 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.DataFile;
 import io.biplane.recovery.progress.SpanSet;
-import io.biplane.sqlserver.bulk.BulkKv;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.util.ArrayList;
@@ -116,8 +115,8 @@ final class BackupState {
         return done.missing(span);
     }
 
-    void onExport(BulkKv.Page page) {
-        gcThreshold = gcThreshold.max(page.gcThreshold());
+    void onExport(Timestamp met) {
+        gcThreshold = gcThreshold.max(met);
     }
 
     /** A span is done; it has a file unless it had no versions. */

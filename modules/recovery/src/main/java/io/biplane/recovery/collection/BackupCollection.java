@@ -10,6 +10,7 @@ import io.biplane.recovery.format.DataFile;
 import io.biplane.recovery.format.FileKind;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.recovery.format.Metadata;
+import io.biplane.recovery.progress.JobNodes;
 import io.biplane.recovery.progress.Workers;
 import io.biplane.recovery.storage.ExternalStorage;
 import io.biplane.recovery.storage.StorageUri;
@@ -68,7 +69,8 @@ public final class BackupCollection {
 
     /** Whether a job should try again after {@code failures} attempts without progress. */
     public static boolean isTransient(SqlError error, int failures) {
-        return ExternalStorage.isUnavailable(error) && failures < FAILURES_MAX;
+        return (ExternalStorage.isUnavailable(error) || JobNodes.isLost(error))
+                && failures < FAILURES_MAX;
     }
 
     /** The URI without credentials. It opens the same collection for any user. */
@@ -199,7 +201,11 @@ public final class BackupCollection {
 
     /** Reads and verifies a data file. */
     public Promise<List<KeyVersion>> data(Layer layer, DataFile file) {
-        String path = layer.path(file);
+        return data(layer.path(file), file);
+    }
+
+    /** The same by the file's {@linkplain Layer#path path}. */
+    public Promise<List<KeyVersion>> data(String path, DataFile file) {
         return read(path).map(content -> file.decode(describe(path), content));
     }
 

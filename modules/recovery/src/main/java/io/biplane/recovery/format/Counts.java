@@ -2,6 +2,7 @@ package io.biplane.recovery.format;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.keys.OrderedNumbers;
@@ -32,7 +33,7 @@ public record Counts(long rows, long indexEntries, long bytes) {
         for (KeyVersion version : versions) {
             rows += version.key().startsWith(primary) ? 1 : 0;
             bytes += version.key().length();
-            bytes += version.value().isPresent() ? version.value().get().length : 0;
+            bytes += version.value().map(DeclaredLength::of).orElse(0);
         }
         return new Counts(rows, versions.size() - rows, bytes);
     }

@@ -15,7 +15,7 @@ public final class Workers<T> {
     private final Iterator<T> items;
     private final Function<T, Promise<?>> action;
     private final Promise<Unit> done = Promise.pending();
-    private int workerCount = CONCURRENCY;
+    private int workerCount;
 
     private Workers(Iterator<T> items, Function<T, Promise<?>> action) {
         this.items = items;
@@ -24,8 +24,15 @@ public final class Workers<T> {
 
     /** Completes when all are done. Fails with the first failure, and starts no more after it. */
     public static <T> Promise<Unit> forEach(List<T> items, Function<T, Promise<?>> action) {
+        return forEach(items, CONCURRENCY, action);
+    }
+
+    /** The same with {@code concurrency} actions at a time, at least 1. */
+    static <T> Promise<Unit> forEach(
+            List<T> items, int concurrency, Function<T, Promise<?>> action) {
         Workers<T> workers = new Workers<>(items.iterator(), action);
-        for (int i = 0; i < CONCURRENCY; i++) {
+        workers.workerCount = concurrency;
+        for (int i = 0; i < concurrency; i++) {
             workers.next();
         }
         return workers.done;

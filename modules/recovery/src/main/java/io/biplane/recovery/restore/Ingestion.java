@@ -1,11 +1,11 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KeyVersion;
-import io.biplane.kv.keys.OrderedNumbers;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Chain;
@@ -14,6 +14,7 @@ import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.DataFile;
 import io.biplane.recovery.format.Versions;
 import io.biplane.recovery.progress.Checkpoints;
+import io.biplane.recovery.progress.JobNodes;
 import io.biplane.recovery.progress.SpanSet;
 import io.biplane.recovery.progress.Workers;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -22,11 +23,11 @@ import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sqlserver.job.JobContext;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -42,9 +43,11 @@ final class Ingestion {
     private final RestoreState state;
     private final CatalogSnapshot catalog;
 
-    /** @param from the table's prefix in the backup, which {@code to} replaces */
-    private record Piece(
-            TableDescriptor table, Span span, Key from, Key to, List<SharedFile> files) {}
+    private record Piece(RestoredSpan target, List<SharedFile> files) {
+        Span span() {
+            return target.span();
+        }
+    }
 
     /** A file that is read once, and kept until the last piece that needs it has taken its part. */
     private final class SharedFile {
@@ -91,6 +94,15 @@ final class Ingestion {
                 .forEach((table, newId) -> pieces.addAll(
                         pieces(table, newId, filesByTable.getOrDefault(table, List.of()))));
         Checkpoints checkpoints = new Checkpoints(job, pieces.size(), state::encode);
+        TreeSet<Key> starts = RestoreRanges.starts(
+                plan.tables().stream()
+                        .flatMap(table -> filesByTable.getOrDefault(table, List.of()).stream())
+                        .map(shared -> shared.file)
+                        .toList(),
+                job.control().server().nodes().members().size());
+        if (!starts.isEmpty()) {
+            return spread(pieces, starts, checkpoints);
+        }
         return Workers.forEach(
                 pieces,
                 piece -> ingest(piece).flatMap(counts -> {
@@ -124,10 +136,7 @@ final class Ingestion {
                 byStart.put(
                         part.start(),
                         new Piece(
-                                catalog.table(table).orElseThrow(),
-                                part,
-                                span.start(),
-                                target,
+                                new RestoredSpan(part, span.start(), target, indexIds(table)),
                                 new ArrayList<>()));
             }
         }
@@ -143,30 +152,58 @@ final class Ingestion {
                 .toList();
     }
 
+    private List<Long> indexIds(long tableId) {
+        TableDescriptor table = catalog.table(tableId).orElseThrow();
+        return Stream.concat(
+                        Stream.of(table.primaryIndexId()),
+                        table.indexes().stream().map(IndexDescriptor::id))
+                .toList();
+    }
+
     private Promise<Counts> ingest(Piece piece) {
         List<List<KeyVersion>> parts = new ArrayList<>();
         return Workers.forEach(piece.files(), file -> file.take(piece.span()).then(parts::add))
-                .flatMap(read -> {
-                    List<KeyVersion> rows = Versions.liveAt(Versions.merge(parts), plan.time());
-                    // No job would clear the entries of a dropped or truncated index.
-                    List<Key> indexes = Stream.concat(
-                                    Stream.of(piece.table().primaryIndexId()),
-                                    piece.table().indexes().stream().map(IndexDescriptor::id))
-                            .map(id -> OrderedNumbers.append(piece.from(), id))
-                            .toList();
-                    rows.removeIf(row -> indexes.stream().noneMatch(row.key()::startsWith));
-                    rows.replaceAll(
-                            row -> new KeyVersion(rekey(row.key(), piece), row.at(), row.value()));
-                    return job.control()
-                            .bulk()
-                            .ingest(rows)
-                            .map(done ->
-                                    Counts.of(rows, piece.to(), piece.table().primaryIndexId()));
-                });
+                .andThen(() -> piece.target().ingest(job.control().bulk(), parts, plan.time()));
     }
 
-    private static Key rekey(Key key, Piece piece) {
-        return piece.to()
-                .append(Arrays.copyOfRange(key.bytes(), piece.from().length(), key.length()));
+    /** Has the leaseholder of each new range restore that range's pieces, in order. */
+    private Promise<Unit> spread(List<Piece> pieces, TreeSet<Key> starts, Checkpoints checkpoints) {
+        TreeMap<Key, List<Piece>> byRange = new TreeMap<>();
+        pieces.forEach(piece -> byRange.computeIfAbsent(
+                        starts.floor(piece.span().start()), _ -> new ArrayList<>())
+                .add(piece));
+        List<List<Piece>> ranges = List.copyOf(byRange.values());
+        Function<List<Piece>, Key> firstKey = range -> range.getFirst().target().start();
+        Promise<Unit> split = state.isSpread()
+                ? Promise.done()
+                : RestoreRanges.create(
+                                job.control(), ranges.stream().map(firstKey).toList())
+                        .then(_ -> state.beginSpreading())
+                        .andThen(checkpoints::save);
+        return split.andThen(() -> JobNodes.find(job.control(), RestoreService.NAME))
+                .flatMap(nodes -> nodes.run(
+                                ranges,
+                                firstKey,
+                                (range, node) -> restore(range, node, checkpoints))
+                        // An earlier attempt's request must not write into a published table.
+                        .andThen(() -> nodes.callAll(RestoreService.drain(job.id()))));
+    }
+
+    private Promise<Unit> restore(List<Piece> range, JobNodes.Node node, Checkpoints checkpoints) {
+        return Async.pages(0, index -> {
+            Piece piece = range.get(index);
+            Optional<Integer> next = Optional.of(index + 1).filter(later -> later < range.size());
+            List<SharedFile> needed =
+                    next.map(later -> range.get(later).files()).orElse(List.of());
+            List<RestoreService.Source> sources = piece.files().stream()
+                    .map(shared -> new RestoreService.Source(
+                            shared.layer.path(shared.file), shared.file, needed.contains(shared)))
+                    .toList();
+            return node.call(RestoreService.request(
+                            job.id(), job.control().user(), plan, piece.target(), sources))
+                    .then(reply -> state.finish(piece.span(), Counts.read(reply)))
+                    .andThen(() -> checkpoints.step(true))
+                    .map(_ -> next);
+        });
     }
 }

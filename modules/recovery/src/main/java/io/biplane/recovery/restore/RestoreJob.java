@@ -9,6 +9,7 @@ import io.biplane.recovery.collection.Chain;
 import io.biplane.recovery.collection.Layer;
 import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.Metadata;
+import io.biplane.recovery.progress.JobNodes;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.ddl.CatalogImport;
 import io.biplane.sql.error.SqlError;
@@ -133,6 +134,15 @@ public final class RestoreJob implements JobType {
 
     @Override
     public Promise<Unit> revert(JobContext job) {
+        // Other nodes finish the spans that they were given, which would outlast a clear.
+        return RestoreState.of(job.record()).filter(RestoreState::isSpread).isEmpty()
+                ? remove(job)
+                : JobNodes.find(job.control(), RestoreService.NAME)
+                        .flatMap(nodes -> nodes.callAll(RestoreService.drain(job.id())))
+                        .andThen(() -> remove(job));
+    }
+
+    private static Promise<Unit> remove(JobContext job) {
         ControlContext context = job.control();
         RestorePlan plan = RestorePlan.of(job);
         if (plan.unit() == RestorePlan.Unit.VIRTUAL_CLUSTER) {

@@ -23,6 +23,9 @@ final class RestoreState {
     /** The sum over {@link #done}. */
     private Counts counts;
 
+    /** Whether the ranges are split, and other nodes may be writing. Stored only if true. */
+    private boolean isSpread;
+
     RestoreState(long firstTableId) {
         this(firstTableId, new SpanSet(), Counts.ZERO);
     }
@@ -40,14 +43,24 @@ final class RestoreState {
             return Optional.empty();
         }
         in.version(FORMAT);
-        return Optional.of(new RestoreState(in.varint(), SpanSet.read(in), Counts.read(in)));
+        RestoreState state = new RestoreState(in.varint(), SpanSet.read(in), Counts.read(in));
+        state.isSpread = !in.atEnd() && in.bool();
+        return Optional.of(state);
     }
 
     byte[] encode() {
         ByteWriter out = new ByteWriter(256).varint(FORMAT).varint(firstTableId);
         done.write(out);
         counts.write(out);
-        return out.toBytes();
+        return (isSpread ? out.bool(true) : out).toBytes();
+    }
+
+    boolean isSpread() {
+        return isSpread;
+    }
+
+    void beginSpreading() {
+        isSpread = true;
     }
 
     long firstTableId() {

@@ -1,6 +1,7 @@
 package io.biplane.report.outline;
 
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.language.types.Sizes;
 import io.biplane.testbed.result.RestoreCourse;
 import io.biplane.testbed.result.StreamCourse;
 
@@ -25,6 +26,7 @@ public final class StreamWords {
         List<String> paragraphs = new ArrayList<>();
         for (StreamCourse.Leg leg : stream.legs()) {
             paragraphs.add(stream.name() + ": " + lag(leg)
+                    + leg.backlog().map(StreamWords::backlog).orElse("")
                     + leg.end()
                             .map(end -> " The stream ended at " + Durations.seconds(end.atNanos())
                                     + ": " + end.reason() + ".")
@@ -91,6 +93,15 @@ public final class StreamWords {
                 leg.lag().stream().mapToLong(StreamCourse.Lag::nanos).summaryStatistics();
         return leg.to() + " lagged " + Durations.seconds(lags.getMin()) + " to "
                 + Durations.seconds(lags.getMax()) + " behind " + leg.from() + ".";
+    }
+
+    private static String backlog(StreamCourse.Backlog backlog) {
+        return " The stream could not keep up: from " + Durations.seconds(backlog.fromNanos())
+                + " to " + Durations.seconds(backlog.untilNanos())
+                + " the source wrote " + Sizes.print(backlog.writtenBytesPerSecond())
+                + "/s, the link delivered "
+                + Sizes.print(backlog.deliveredBytesPerSecond()) + "/s, and the backlog grew by "
+                + Sizes.print(backlog.growthBytesPerSecond()) + "/s.";
     }
 
     private static String failover(String kind, String to, StreamCourse.Failover failover) {

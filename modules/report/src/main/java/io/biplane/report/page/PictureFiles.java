@@ -6,12 +6,14 @@ import io.biplane.report.picture.LanePicture;
 import io.biplane.report.picture.LatencyPicture;
 import io.biplane.report.picture.RatePicture;
 import io.biplane.report.picture.RawLatencyPicture;
+import io.biplane.report.picture.ReplicationPicture;
 import io.biplane.report.picture.SeriesPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.sequence.MessagePicture;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.files.WholeFile;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.StreamCourse;
@@ -54,6 +56,9 @@ public final class PictureFiles implements ReportWriter {
                         "lag-" + stream.name(),
                         suffix,
                         LagPicture.draw(variant, stream, axis));
+            }
+            if (result.header().scenarios().stream().anyMatch(Scenario::asksForUnderreplication)) {
+                file(folder, "under-replicated", suffix, ReplicationPicture.draw(variant, axis));
             }
             file(folder, "messages", suffix, MessagePicture.draw(variant));
         }

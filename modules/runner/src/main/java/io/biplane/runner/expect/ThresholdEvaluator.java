@@ -27,6 +27,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.LongBinaryOperator;
 
 /** Measures each threshold of a scenario in each window its scope means. */
 public final class ThresholdEvaluator {
@@ -42,6 +43,7 @@ public final class ThresholdEvaluator {
     private final EventCounts events;
     private final StreamMeasures streams;
     private final SortedMap<Long, Integer> rangesWithoutQuorum;
+    private final LongBinaryOperator underreplicatedNanos;
 
     private final long endNanos;
 
@@ -55,6 +57,7 @@ public final class ThresholdEvaluator {
      * Over one run.
      *
      * @param rangesWithoutQuorum by the time of each sample
+     * @param underreplicatedNanos between two instants
      */
     public ThresholdEvaluator(
             Scenario scenario,
@@ -63,8 +66,10 @@ public final class ThresholdEvaluator {
             EventCounts events,
             StreamMeasures streams,
             SortedMap<Long, Integer> rangesWithoutQuorum,
+            LongBinaryOperator underreplicatedNanos,
             Windows windows) {
         this.rangesWithoutQuorum = rangesWithoutQuorum;
+        this.underreplicatedNanos = underreplicatedNanos;
         this.streams = streams;
         this.scenario = scenario;
         this.windows = windows;
@@ -438,6 +443,10 @@ public final class ThresholdEvaluator {
                     .stream()
                     .mapToDouble(Integer::doubleValue)
                     .max();
+        }
+        if (metric instanceof Metric.UnderreplicatedTime) {
+            return OptionalDouble.of(
+                    underreplicatedNanos.applyAsLong(window.fromNanos(), window.untilNanos()));
         }
         if (metric instanceof Metric.OfStream ofStream) {
             return streams.value(ofStream, window);

@@ -85,7 +85,7 @@ public final class Rehearsal {
     }
 
     /**
-     * Creates the streams' user; drives the simulation.
+     * Creates the streams' user, and the streams that start complete; drives the simulation.
      *
      * @throws io.biplane.testbed.client.SetUpFailed when a statement is refused
      */
@@ -101,6 +101,10 @@ public final class Rehearsal {
         }
         scenario.streams()
                 .forEach(stream -> watch.watch(stream.name(), stream.from(), stream.to()));
+        scenario.streams().stream()
+                .filter(StreamSpec::startsComplete)
+                .forEach(stream -> new Statements(clusters.of(stream.to()))
+                        .must("system", sql.create(stream)));
     }
 
     /**
@@ -110,7 +114,8 @@ public final class Rehearsal {
      */
     public void start(BiConsumer<Long, String> notes) {
         zeroNanos = simulation.nowNanos();
-        scenario.streams()
+        scenario.streams().stream()
+                .filter(stream -> !stream.startsComplete())
                 .forEach(stream -> simulation.after(stream.atNanos(), () -> create(stream, notes)));
     }
 

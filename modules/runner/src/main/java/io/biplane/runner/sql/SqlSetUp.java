@@ -81,6 +81,23 @@ public final class SqlSetUp {
         session.close();
     }
 
+    /**
+     * Runs one statement that may take long, and does not send it again.
+     *
+     * @param origin names it in a {@link SetUpFailed}
+     */
+    public static void run(String sql, String origin, String virtualCluster, SimClusters clusters) {
+        SimCluster cluster = clusters.of(virtualCluster);
+        String address = clusters.addressOf(virtualCluster);
+        NodeSession session = cluster.nodeServing(address)
+                .orElseThrow(() -> new SetUpFailed("no node is up to run '" + origin + "'"))
+                .openSession(address);
+        new SqlSetUp(cluster.simulation(), session).execute(sql, origin).ifPresent(error -> {
+            throw new SetUpFailed(origin + ": " + SqlErrors.text(error));
+        });
+        session.close();
+    }
+
     private void run(SetUpSpec file, Observer observer) {
         // The statements that have succeeded in the open transaction, from its BEGIN.
         List<SqlStatement> open = new ArrayList<>();

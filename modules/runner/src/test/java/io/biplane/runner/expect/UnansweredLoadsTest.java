@@ -44,7 +44,7 @@ class UnansweredLoadsTest {
                 "kv",
                 "main",
                 List.of(),
-                new WorkloadSpec.Kv(10, 32, new WorkloadSpec.Queries(50, 0, 1)),
+                new WorkloadSpec.Kv(10, 32, false, new WorkloadSpec.Queries(50, 0, 1)),
                 1,
                 new Arrivals(Arrivals.Model.OPEN, 10, 0, HORIZON, 0, List.of()),
                 SECOND,

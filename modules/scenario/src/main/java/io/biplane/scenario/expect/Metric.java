@@ -104,6 +104,21 @@ public sealed interface Metric {
         }
     }
 
+    /** For how long some range had a voter on a node that is not live. */
+    record UnderreplicatedTime() implements Metric {
+        public static final String WORD = "underreplicated_time";
+
+        @Override
+        public String text() {
+            return WORD;
+        }
+
+        @Override
+        public Unit unit() {
+            return Unit.DURATION;
+        }
+    }
+
     /**
      * How long the scope's step took from firing to complete: {@code duration}; only with
      * {@code during}.

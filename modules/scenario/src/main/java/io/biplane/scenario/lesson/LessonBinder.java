@@ -187,7 +187,8 @@ final class LessonBinder {
     }
 
     private Value metric(Metric metric, SourcePosition position) {
-        if (metric instanceof Metric.RangesWithoutQuorum) {
+        if (metric instanceof Metric.RangesWithoutQuorum
+                || metric instanceof Metric.UnderreplicatedTime) {
             context.report(
                     position,
                     Problem.Kind.MEANING,

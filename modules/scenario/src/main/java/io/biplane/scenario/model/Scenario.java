@@ -1,7 +1,10 @@
 package io.biplane.scenario.model;
 
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Threshold;
+import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.List;
@@ -55,6 +58,17 @@ public record Scenario(
     /** Whether a failover or a restore may move clients, and lose their writes. */
     public boolean mayMoveClients() {
         return !streams.isEmpty() || timeline.stream().anyMatch(TimelineStep::isRestoreWithClients);
+    }
+
+    /** Whether a threshold or a step needs {@code underreplicated_time}. */
+    public boolean asksForUnderreplication() {
+        return thresholds().stream()
+                        .anyMatch(bound -> bound.metric() instanceof Metric.UnderreplicatedTime)
+                || timeline.stream()
+                        .anyMatch(step -> step.trigger()
+                                        instanceof
+                                        StepTrigger.When(Condition.OfMetric measured, var _)
+                                && measured.metric() instanceof Metric.UnderreplicatedTime);
     }
 
     /** Its name: the file's, without folder and extension. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param retentionNanos empty for the statement's default
  * @param expirationWindowNanos empty for the statement's default
  * @param hasReader whether the standby gets a reader cluster
+ * @param startsComplete whether its initial scan has ended before scenario zero
  * @param position of the name
  */
 @NullMarked
@@ -27,6 +28,7 @@ public record StreamSpec(
         Optional<Long> retentionNanos,
         Optional<Long> expirationWindowNanos,
         boolean hasReader,
+        boolean startsComplete,
         SourcePosition position) {
 
     /** Whether one of its ends lies in that cluster. */

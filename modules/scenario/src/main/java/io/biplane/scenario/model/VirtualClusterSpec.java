@@ -4,6 +4,7 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One application virtual cluster.
@@ -13,6 +14,7 @@ import java.util.List;
  *     zero
  * @param version active version at the start; at most the cluster's
  * @param settings set inside this virtual cluster before scenario zero, in file order
+ * @param preload its {@code data}
  * @param position of the name
  */
 public record VirtualClusterSpec(
@@ -20,6 +22,7 @@ public record VirtualClusterSpec(
         int ranges,
         ClusterVersion version,
         List<SettingSpec> settings,
+        Optional<PreloadSpec> preload,
         SourcePosition position) {
     public VirtualClusterSpec {
         settings = List.copyOf(settings);

@@ -56,9 +56,11 @@ public sealed interface WorkloadSpec {
      *
      * @param keys distinct keys, at least 1
      * @param valueBytes size of a written value
+     * @param isDeclared whether a value only declares that size
      * @param queries what is asked of the rows
      */
-    record Kv(int keys, int valueBytes, Queries queries) implements WorkloadSpec {
+    record Kv(int keys, int valueBytes, boolean isDeclared, Queries queries)
+            implements WorkloadSpec {
         @Override
         public Kind kind() {
             return Kind.KV;

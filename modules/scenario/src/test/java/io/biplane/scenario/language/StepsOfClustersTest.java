@@ -72,6 +72,26 @@ final class StepsOfClustersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            data: 2TB, full_backup: s3://b/m | value_size: 4MB                  | starts_complete: true |
+            data: 2000                       | value_size: 64B                  | at: 0s | not a size with its unit
+            data: 11TB                       | value_size: 64B                  | at: 0s | from 1MB to 10TB
+            full_backup: s3://b/m            | value_size: 64B                  | at: 0s | and there is none
+            data: 1GB, full_backup: here     | value_size: 64B                  | at: 0s | in the object store
+            data: 1.5 GiB                    | value_size: 17MiB                | at: 0s | from 16B to 16MiB
+            data: 1GB                        | value_size: 2MB, declared: false | at: 0s | 16B to 1MiB
+            data: 1GB                        | declared: true                   | at: 0s | 128B to 16MiB
+            data: 1GB                        | value_size: 64B | at: 1s, starts_complete: true | before the run begins
+            """)
+    void of_sizes(String virtualCluster, String load, String stream, String expected) {
+        expect("""
+                clusters: { e: { virtual_clusters: { main: { %s } } }, w: {} }
+                streams: { dr: { from: e.main, to: w.main, %s } }
+                load: { kv: { workload: kv, cluster: e, %s } }
+                """.formatted(virtualCluster, stream, load), expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             crash_sql_server: { node: gateway(kv-1), virtual_cluster: e.main } | is of another cluster
             crash_sql_server: { node: gateway(kv-1), virtual_cluster: w.main } |
             crash_sql_server: { node: region(c), virtual_cluster: e.main }     | is of another cluster

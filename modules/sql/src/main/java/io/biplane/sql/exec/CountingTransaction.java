@@ -2,6 +2,7 @@ package io.biplane.sql.exec;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -47,7 +48,7 @@ public final class CountingTransaction implements KvTransaction {
             for (Optional<byte[]> value : values) {
                 if (value.isPresent()) {
                     work.addRowsRead(1);
-                    work.addKvBytesRead(value.get().length);
+                    work.addKvBytesRead(DeclaredLength.of(value.get()));
                 }
             }
         });
@@ -109,7 +110,7 @@ public final class CountingTransaction implements KvTransaction {
     private void count(ScanPage page) {
         work.addRowsRead(page.rows().size());
         for (ScanPage.Pair pair : page.rows()) {
-            work.addKvBytesRead(pair.key().length() + pair.value().length);
+            work.addKvBytesRead(pair.key().length() + DeclaredLength.of(pair.value()));
         }
     }
 
@@ -161,13 +162,13 @@ public final class CountingTransaction implements KvTransaction {
 
     @Override
     public void put(Key key, byte[] value) {
-        countWrite(key.length() + value.length);
+        countWrite(key.length() + DeclaredLength.of(value));
         inner.put(key, value);
     }
 
     @Override
     public void insert(Key key, byte[] value) {
-        countWrite(key.length() + value.length);
+        countWrite(key.length() + DeclaredLength.of(value));
         inner.insert(key, value);
     }
 

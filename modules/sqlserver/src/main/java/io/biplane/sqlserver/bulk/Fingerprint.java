@@ -39,7 +39,7 @@ public final class Fingerprint {
     public void add(KeyVersion version) {
         byte[] key = version.key().bytes();
         int from = TenantKeys.prefixOf(version.key()).length();
-        ByteWriter fields = new ByteWriter(version.bytes() + 16);
+        ByteWriter fields = new ByteWriter(128);
         if (mode == Mode.CONTENT) {
             from += OrderedNumbers.lengthAt(key, from).orElse(0);
         } else {

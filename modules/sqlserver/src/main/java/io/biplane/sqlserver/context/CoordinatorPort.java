@@ -97,7 +97,7 @@ public interface CoordinatorPort {
     record AccessFile(Optional<NodeId> node, FileRequest request) implements Request {}
 
     /**
-     * A call of a service of the system cluster on any host; sent with {@link #call}.
+     * A call of a service on any host; sent with {@link #call}.
      *
      * @param host a node of this cluster, or one that {@link RemoteAccess} has named
      */

@@ -3,6 +3,7 @@ package io.biplane.sqlserver.files;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.sql.types.Bytes;
 
 import java.util.List;
@@ -45,7 +46,7 @@ public sealed interface FileReply {
         return switch (this) {
             case Paths(List<String> paths) ->
                 paths.stream().mapToLong(String::length).sum();
-            case Content(Bytes bytes) -> bytes.array().length;
+            case Content(Bytes bytes) -> DeclaredLength.of(bytes.array());
             case Status _, Failed _ -> 0;
         };
     }

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.files;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.sql.types.Bytes;
 
 import java.util.Arrays;
@@ -34,7 +35,7 @@ public record FileRequest(Operation operation, String path, Bytes content) {
     }
 
     public long sizeBytes() {
-        return content.array().length;
+        return DeclaredLength.of(content.array());
     }
 
     /** Whether it can change a file. */

@@ -38,7 +38,7 @@ public final class RpcServices {
         for (RpcService service : services) {
             transport()
                     .route(
-                            service.name(),
+                            address(service),
                             RpcWire.Request.class,
                             request -> forward.accept(new Arrival(service, request)));
         }
@@ -59,8 +59,12 @@ public final class RpcServices {
     /** Fails the pending calls, and refuses later ones. */
     public void close() {
         isClosed = true;
-        services.forEach(service -> transport().unbind(service.name()));
+        services.forEach(service -> transport().unbind(address(service)));
         started.values().forEach(server -> server.tell(RpcServer.Close.INSTANCE));
+    }
+
+    private String address(RpcService service) {
+        return RpcService.address(service.name(), setup.server().tenant());
     }
 
     private Transport transport() {

@@ -184,7 +184,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.rpc = new RpcServices(
                 context,
                 new JobRunner.Setup(ports, setup.coordinator(), state),
-                tenant.id().isSystem() ? setup.rpc().services() : List.of());
+                setup.rpc().services().stream()
+                        .filter(service -> tenant.id().isSystem() || service.isOfEveryTenant())
+                        .toList());
         this.scheduler = new JobScheduler(own, setup.jobTypes());
         this.retention = new Retention(own, setup.jobTypes());
         this.instance = new SqlInstance(setup, own, kv);

@@ -62,7 +62,7 @@ public record TenantServerSetup(
     /**
      * What calls between hosts need.
      *
-     * @param services offered by the system cluster's server
+     * @param services offered by the system cluster's server, and some by every server
      */
     public record Rpc(ClusterId cluster, RemoteAccess access, List<RpcService> services) {}
 

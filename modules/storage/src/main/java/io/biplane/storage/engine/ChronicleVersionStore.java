@@ -184,7 +184,7 @@ final class ChronicleVersionStore implements VersionStore {
         Version version = slot.tombstone()
                 ? Version.tombstone(key, slot.at())
                 : Version.of(key, slot.at(), read(versionKey(key, slot)));
-        cache.keep(stub, version, stub.valueBytes);
+        cache.keep(stub, version, version.value().length);
         return version;
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.storage.engine;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 
 /**
@@ -11,7 +12,7 @@ import io.biplane.base.key.Key;
 public record LocalRecord(Key key, byte[] value) {
     /** Key and value. */
     public int bytes() {
-        return key.length() + value.length;
+        return key.length() + DeclaredLength.of(value);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.biplane.storage.engine;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -54,7 +55,7 @@ final class MvccVolume implements Damageable, Disposable {
                 usedBytes += chain.bytesOf(chain.slot(i));
             }
         }
-        locals.forEach((key, value) -> usedBytes += key.length() + value.length);
+        locals.forEach((key, value) -> usedBytes += key.length() + DeclaredLength.of(value));
     }
 
     VersionStore store() {
@@ -174,7 +175,9 @@ final class MvccVolume implements Damageable, Disposable {
             lay(added, blockFor(key));
             versions.put(key, added);
             usedBytes += added.bytesOf(slot);
-            added.block().inMemtableOf(cache);
+            if (!DeclaredLength.isPreloaded(version.value())) {
+                added.block().inMemtableOf(cache);
+            }
         } else {
             int present = chain.indexOf(version.at());
             if (present >= 0) {
@@ -257,7 +260,8 @@ final class MvccVolume implements Damageable, Disposable {
     private void putLocal(Key key, byte[] value, UndoLog undo) {
         store.putLocal(key, value);
         byte[] before = locals.put(key, value);
-        usedBytes += value.length + (before == null ? key.length() : -before.length);
+        usedBytes += DeclaredLength.of(value)
+                + (before == null ? key.length() : -DeclaredLength.of(before));
         undo.add(new UndoLog.Local(key, Optional.ofNullable(before)));
     }
 
@@ -266,7 +270,7 @@ final class MvccVolume implements Damageable, Disposable {
         if (before != null) {
             store.removeLocal(key);
             locals.remove(key);
-            usedBytes -= key.length() + before.length;
+            usedBytes -= key.length() + DeclaredLength.of(before);
             undo.add(new UndoLog.Local(key, Optional.of(before)));
         }
     }

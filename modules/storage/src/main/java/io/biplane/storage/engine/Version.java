@@ -1,5 +1,6 @@
 package io.biplane.storage.engine;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 
@@ -33,11 +34,11 @@ public record Version(Key key, Timestamp at, byte[] value, boolean tombstone)
 
     @Override
     public int valueBytes() {
-        return value.length;
+        return DeclaredLength.of(value);
     }
 
     @Override
     public String toString() {
-        return key + "@" + at + (tombstone ? " gone" : " " + value.length + " bytes");
+        return key + "@" + at + (tombstone ? " gone" : " " + valueBytes() + " bytes");
     }
 }

@@ -57,7 +57,7 @@ interface VersionStore {
 
         boolean tombstone();
 
-        /** Length of the value in bytes; 0 for a tombstone. */
+        /** Declared length of the value in bytes; 0 for a tombstone. */
         int valueBytes();
     }
 

@@ -27,6 +27,9 @@ public final class WriteBatch {
     private final long growthBytes;
     /** Length of the encoding; 0 until somebody asks. */
     private int encodedBytes;
+
+    /** What fillers leave out of the encoding; set with {@link #encodedBytes}. */
+    private long omittedBytes;
     /** The encoding of a small batch; null until somebody asks. */
     private volatile byte[] encoding;
 
@@ -76,6 +79,7 @@ public final class WriteBatch {
         if (encodedBytes == 0) {
             ByteWriter counting = ByteWriter.counting();
             WriteBatchCodec.write(counting, this);
+            omittedBytes = counting.omittedBytes();
             encodedBytes = counting.length();
         }
         return encodedBytes;
@@ -93,6 +97,7 @@ public final class WriteBatch {
         }
         if (known == null) {
             out.sized(encodedBytes(), content -> WriteBatchCodec.write(content, this));
+            out.omit(omittedBytes);
         } else {
             out.bytes(known);
         }

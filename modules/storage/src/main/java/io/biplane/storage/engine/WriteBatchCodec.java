@@ -63,7 +63,7 @@ public final class WriteBatchCodec {
     }
 
     public static byte[] encode(SpanSnapshot snapshot) {
-        ByteWriter out = new ByteWriter((int) Math.min(snapshot.bytes() + 1_024, 1 << 30));
+        ByteWriter out = new ByteWriter(1_024);
         write(out, snapshot);
         return out.toBytes();
     }

@@ -1,5 +1,6 @@
 package io.biplane.storage.engine;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -58,7 +59,7 @@ public sealed interface WriteOperation {
     record PutLocal(Key key, byte[] value) implements WriteOperation {
         @Override
         public int bytes() {
-            return key.length() + value.length;
+            return key.length() + DeclaredLength.of(value);
         }
 
         @Override

@@ -16,7 +16,8 @@ final class EventBatchCodec {
     private EventBatchCodec() {}
 
     static byte[] encode(EventBatch batch) {
-        BufferWriter out = new BufferWriter(batch.bytes());
+        BufferWriter out = new BufferWriter(
+                batch.events().stream().mapToInt(StoredEvent::heldBytes).sum());
         String writer = batch.events().get(0).writer();
         out.writeInt(batch.events().size());
         out.writeLong(batch.first());

@@ -1,5 +1,6 @@
 package io.biplane.storage.journal;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.storage.codec.SerializedPayload;
 
 /**
@@ -17,6 +18,12 @@ public record StoredEvent(
 
     /** What the event takes on disk. */
     int bytes() {
+        return (int)
+                Math.min(heldBytes() + DeclaredLength.omitted(payload.bytes()), Integer.MAX_VALUE);
+    }
+
+    /** What it takes in memory. */
+    int heldBytes() {
         return OVERHEAD_BYTES + payload.bytes().length;
     }
 }

@@ -102,6 +102,11 @@ public final class BootstrapLayout {
                 builder.range(KeyEncoding.tenantPrefix(tenant(i).value()), replication);
             }
             VirtualClusterConfig virtualCluster = config.virtualClusters().get(i);
+            addTable(
+                    builder,
+                    preloadedPlace(config, i),
+                    virtualCluster.preloadedRanges(),
+                    replication);
             for (int table = 0; table < Math.max(1, virtualCluster.tables()); table++) {
                 Place place = place(config, virtualCluster.name(), table);
                 addTable(builder, place, virtualCluster.ranges(), replication);
@@ -156,7 +161,12 @@ public final class BootstrapLayout {
      * own come last.
      */
     private static Place place(ClusterConfig config, String virtualCluster, int table) {
-        long id = KeyEncoding.FIRST_USER_TABLE_ID + table;
+        long id = KeyEncoding.FIRST_USER_TABLE_ID
+                + table
+                + config.virtualClusters().stream()
+                        .filter(each -> each.preloadedRanges() > 0
+                                && (!config.virtualized() || each.name().equals(virtualCluster)))
+                        .count();
         for (int i = 0; i < config.virtualClusters().size(); i++) {
             VirtualClusterConfig candidate = config.virtualClusters().get(i);
             if (candidate.name().equals(virtualCluster)) {
@@ -171,6 +181,21 @@ public final class BootstrapLayout {
             id += config.virtualized() ? 0 : candidate.tables();
         }
         return new Place(Key.MIN, id, Int8Span.ALL);
+    }
+
+    /** Preloaded tables have the first ids, in the order of their virtual clusters. */
+    private static Place preloadedPlace(ClusterConfig config, int index) {
+        if (config.virtualized()) {
+            return new Place(
+                    KeyEncoding.tenantPrefix(tenant(index).value()),
+                    KeyEncoding.FIRST_USER_TABLE_ID,
+                    Int8Span.ALL);
+        }
+        long earlier = config.virtualClusters().stream()
+                .limit(index)
+                .filter(each -> each.preloadedRanges() > 0)
+                .count();
+        return new Place(Key.MIN, KeyEncoding.FIRST_USER_TABLE_ID + earlier, Int8Span.ALL);
     }
 
     private static TenantId tenant(int index) {

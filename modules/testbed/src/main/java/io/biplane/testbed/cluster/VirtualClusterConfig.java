@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param splitSpans the keys that are split, by table; all INT8 keys for a table without an entry
  * @param version active version; empty means the storage cluster's
  * @param settings its own values, in order
+ * @param preloadedRanges of a further table, which is made before all others; 0 if there is none
  */
 public record VirtualClusterConfig(
         String name,
@@ -25,7 +26,8 @@ public record VirtualClusterConfig(
         int ranges,
         List<Int8Span> splitSpans,
         Optional<ClusterVersion> version,
-        List<SettingAssignment> settings) {
+        List<SettingAssignment> settings,
+        int preloadedRanges) {
     public VirtualClusterConfig {
         if (tables < 0 || ranges < 1) {
             throw new IllegalArgumentException("virtual cluster " + name + " has " + tables
@@ -37,7 +39,7 @@ public record VirtualClusterConfig(
 
     /** A virtual cluster at the storage cluster's version, with default settings. */
     public static VirtualClusterConfig of(String name, int ranges) {
-        return new VirtualClusterConfig(name, 1, ranges, List.of(), Optional.empty(), List.of());
+        return new VirtualClusterConfig(name, 1, ranges, List.of(), Optional.empty(), List.of(), 0);
     }
 
     /** The keys over which the {@code table}-th table is split, from 0. */
@@ -47,12 +49,19 @@ public record VirtualClusterConfig(
 
     public VirtualClusterConfig withVersion(ClusterVersion newVersion) {
         return new VirtualClusterConfig(
-                name, tables, ranges, splitSpans, Optional.of(newVersion), settings);
+                name,
+                tables,
+                ranges,
+                splitSpans,
+                Optional.of(newVersion),
+                settings,
+                preloadedRanges);
     }
 
     public VirtualClusterConfig with(String setting, String value) {
         List<SettingAssignment> more = new ArrayList<>(settings);
         more.add(new SettingAssignment(setting, value));
-        return new VirtualClusterConfig(name, tables, ranges, splitSpans, version, more);
+        return new VirtualClusterConfig(
+                name, tables, ranges, splitSpans, version, more, preloadedRanges);
     }
 }

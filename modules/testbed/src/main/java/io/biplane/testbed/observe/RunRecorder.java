@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
@@ -64,6 +65,7 @@ public final class RunRecorder implements TraceListener {
     private final LaneRecorder leaders = new LaneRecorder(Lane.Kind.LEADER);
     private final LaneRecorder quorums = new LaneRecorder(Lane.Kind.QUORUM);
     private final SortedMap<Long, Integer> rangesWithoutQuorum = new TreeMap<>();
+    private final TreeSet<Long> underreplicatedAtNanos = new TreeSet<>();
     private final LaneRecorder nodes = new LaneRecorder(Lane.Kind.NODE);
     private final MachineLanes machines;
     private final DescriptorLeaseLanes descriptors;
@@ -261,6 +263,16 @@ public final class RunRecorder implements TraceListener {
     /** How many ranges had no quorum, by the time of each look. */
     public SortedMap<Long, Integer> rangesWithoutQuorum() {
         return Collections.unmodifiableSortedMap(rangesWithoutQuorum);
+    }
+
+    /** Notes that a range is under-replicated; to be called once a second while one is. */
+    public void underreplicated(long atNanos) {
+        underreplicatedAtNanos.add(atNanos);
+    }
+
+    /** For how long some range was under-replicated in [from, until), in whole seconds. */
+    public long underreplicatedNanos(long fromNanos, long untilNanos) {
+        return underreplicatedAtNanos.subSet(fromNanos, untilNanos).size() * 1_000_000_000L;
     }
 
     /** Notes which ranges have no quorum; to be called once a second, since zero. */

@@ -161,7 +161,7 @@ public final class Leg {
         return completedAtNanos.isPresent();
     }
 
-    IngestionPlan plan() {
+    public IngestionPlan plan() {
         return plan;
     }
 

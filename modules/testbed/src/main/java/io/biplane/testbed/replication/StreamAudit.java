@@ -120,11 +120,14 @@ public final class StreamAudit {
         long untilNanos = endNanos;
         for (int i = leg.statuses().size() - 1; i >= 0; i--) {
             Leg.Entered entered = leg.statuses().get(i);
-            if (sinceZero(entered.atNanos()) <= endNanos) {
+            // A stream that starts complete had statuses before the zero.
+            if (sinceZero(entered.atNanos()) <= endNanos && untilNanos >= 0) {
                 statuses.add(
                         0,
                         new StreamCourse.Status(
-                                entered.status(), sinceZero(entered.atNanos()), untilNanos));
+                                entered.status(),
+                                Math.max(0, sinceZero(entered.atNanos())),
+                                untilNanos));
                 untilNanos = sinceZero(entered.atNanos());
             }
         }
@@ -149,7 +152,13 @@ public final class StreamAudit {
                         .findFirst(),
                 leg.failure()
                         .filter(_ -> sinceZero(leg.endedAtNanos()) <= runEndNanos)
-                        .map(reason -> new StreamCourse.End(endNanos, reason)));
+                        .map(reason -> new StreamCourse.End(endNanos, reason)),
+                Backlogs.of(
+                        leg,
+                        watch.committed(leg.from()),
+                        watch.committed(leg.to()),
+                        zero,
+                        zero.atNanos() + Math.min(endNanos, stoppedAtNanos)));
     }
 
     /**
@@ -171,11 +180,11 @@ public final class StreamAudit {
     private List<StreamCourse.Lag> lag(Leg leg, long endNanos) {
         List<StreamCourse.Lag> corners = new ArrayList<>();
         leg.checkpoints().forEach((time, storedAtNanos) -> {
-            long fromNanos = sinceZero(storedAtNanos);
+            long fromNanos = Math.max(0, sinceZero(storedAtNanos));
             long untilNanos = Optional.ofNullable(leg.checkpoints().higherEntry(time))
                     .map(next -> Math.min(endNanos, sinceZero(next.getValue())))
                     .orElse(endNanos);
-            if (fromNanos <= endNanos) {
+            if (fromNanos <= endNanos && untilNanos >= 0) {
                 corners.add(new StreamCourse.Lag(fromNanos, fromNanos - sinceZero(time)));
                 corners.add(new StreamCourse.Lag(untilNanos, untilNanos - sinceZero(time)));
             }

@@ -60,6 +60,13 @@ public final class StreamWatch {
         }
     }
 
+    /** Notes versions that were put into a cluster's stores as if it had always had them. */
+    public void preloaded(SimCluster cluster, List<Version> versions) {
+        Optional.ofNullable(committed.get(cluster.name()))
+                .ifPresent(known -> versions.forEach(
+                        version -> known.apply(new WriteOperation.Put(version), 0)));
+    }
+
     /** Calls a listener, as a control event, whenever a stream enters a status. */
     public void onStatus(Runnable listener) {
         listeners.add(listener);

@@ -31,6 +31,7 @@ public record StreamCourse(String name, List<Leg> legs) {
      * @param from its source, such as {@code east.main}
      * @param lag the corners of the lag's sawtooth; none until the initial scan ends, and none
      *     after the stream has stopped for a failover
+     * @param backlog present if data arrived more slowly than it was written
      * @param end empty unless the job was canceled or failed; the lag goes on growing then
      */
     public record Leg(
@@ -40,7 +41,8 @@ public record StreamCourse(String name, List<Leg> legs) {
             List<Lag> lag,
             List<Status> statuses,
             Optional<Failover> failover,
-            Optional<End> end) {
+            Optional<End> end,
+            Optional<Backlog> backlog) {
         public Leg {
             lag = List.copyOf(lag);
             statuses = List.copyOf(statuses);
@@ -54,6 +56,17 @@ public record StreamCourse(String name, List<Leg> legs) {
                     .mapToObj(lag::get)
                     .mapToLong(end -> end.nanos() - Math.max(0, end.atNanos() - untilNanos))
                     .max();
+        }
+    }
+
+    /** The rates of a window that ends with the source's last write, in bytes of table data. */
+    public record Backlog(
+            long fromNanos,
+            long untilNanos,
+            double writtenBytesPerSecond,
+            double deliveredBytesPerSecond) {
+        public double growthBytesPerSecond() {
+            return writtenBytesPerSecond - deliveredBytesPerSecond;
         }
     }
 

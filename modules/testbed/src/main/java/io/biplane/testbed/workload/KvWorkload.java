@@ -1,5 +1,6 @@
 package io.biplane.testbed.workload;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Int8Keys;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.parse.Unparser;
@@ -38,9 +39,20 @@ public final class KvWorkload implements Workload {
      * @param spanPercent share of counts of all rows, 0 to 100 less the reads
      * @param statements distinct texts of the reads, at least 1
      * @param blockBytes size a value is padded to, at least 16
+     * @param isDeclared whether the padding only declares its length; it then needs 128 bytes
      */
     public record Options(
-            int keys, int readPercent, int spanPercent, int statements, int blockBytes) {
+            int keys,
+            int readPercent,
+            int spanPercent,
+            int statements,
+            int blockBytes,
+            boolean isDeclared) {
+        /** With real values. */
+        public Options(int keys, int readPercent, int spanPercent, int statements, int blockBytes) {
+            this(keys, readPercent, spanPercent, statements, blockBytes, false);
+        }
+
         public Options {
             boolean areShares =
                     readPercent >= 0 && spanPercent >= 0 && readPercent + spanPercent <= 100;
@@ -92,7 +104,9 @@ public final class KvWorkload implements Workload {
 
     @Override
     public List<ClientOperation> finalReads() {
-        int rows = Math.max(1, Math.min(FINAL_READ_ROWS, FINAL_READ_BYTES / options.blockBytes));
+        int rows = options.isDeclared
+                ? FINAL_READ_ROWS
+                : Math.clamp(FINAL_READ_BYTES / options.blockBytes, 1, FINAL_READ_ROWS);
         String sql = "SELECT k, v FROM " + table + " ORDER BY k LIMIT " + rows + " OFFSET $1";
         List<ClientOperation> reads = new ArrayList<>();
         for (long offset = 0; offset < options.keys; offset += rows) {
@@ -136,7 +150,11 @@ public final class KvWorkload implements Workload {
     }
 
     private String padded(String value) {
-        return value + " " + ".".repeat(Math.max(0, options.blockBytes - value.length() - 1));
+        int bytes = Math.max(0, options.blockBytes - value.length() - 1);
+        return value + " "
+                + (options.isDeclared && bytes >= DeclaredLength.FILLER_BYTES
+                        ? DeclaredLength.filler(bytes)
+                        : ".".repeat(bytes));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.NodeSpec;
+import io.biplane.scenario.model.PreloadSpec;
 import io.biplane.scenario.model.SettingSpec;
 import io.biplane.scenario.model.StorageSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
@@ -187,6 +188,7 @@ final class ClusterBinder {
                 continue;
             }
             active.ifPresent(version -> checkVersion(entry, version));
+            checkFullBackup(entry.value());
             checkSettings(
                     entry.value(),
                     ClusterKeys.VIRTUAL_SETTINGS,
@@ -196,6 +198,24 @@ final class ClusterBinder {
         if (fields.isSure(ClusterKeys.VIRTUALIZED) && !fields.value(ClusterKeys.VIRTUALIZED)) {
             checkSettingsAgree(fields.optional(ClusterKeys.VIRTUAL_CLUSTERS).orElse(List.of()));
         }
+    }
+
+    private void checkFullBackup(Fields fields) {
+        fields.optional(ClusterKeys.FULL_BACKUP).ifPresent(uri -> {
+            if (!uri.startsWith("s3://")) {
+                context.report(
+                        fields.position(ClusterKeys.FULL_BACKUP),
+                        Problem.Kind.MEANING,
+                        "'full_backup' needs a collection in the object store",
+                        "write it like s3://backups/main");
+            } else if (!fields.has(ClusterKeys.DATA) && fields.isSure(ClusterKeys.DATA)) {
+                context.report(
+                        fields.position(ClusterKeys.FULL_BACKUP),
+                        Problem.Kind.MEANING,
+                        "'full_backup' is a backup of preloaded data, and there is none",
+                        "add a size such as data: 500GB, or use a backup step");
+            }
+        });
     }
 
     private void checkSettingsAgree(List<MapShape.Named<String, Fields>> virtualClusters) {
@@ -283,22 +303,33 @@ final class ClusterBinder {
                 fields.optional(ClusterKeys.VIRTUAL_CLUSTERS);
         if (written.isEmpty()) {
             return List.of(new VirtualClusterSpec(
-                    DEFAULT_VIRTUAL_CLUSTER, 1, version, List.of(), fields.position()));
+                    DEFAULT_VIRTUAL_CLUSTER,
+                    1,
+                    version,
+                    List.of(),
+                    Optional.empty(),
+                    fields.position()));
         }
         return written.get().stream()
                 .filter(entry -> !entry.key().equals(Known.SYSTEM))
-                .map(entry -> virtualCluster(entry, version))
+                .map(entry -> virtualCluster(entry, version, fields.value(ClusterKeys.NODES)))
                 .toList();
     }
 
     private static VirtualClusterSpec virtualCluster(
-            MapShape.Named<String, Fields> entry, ClusterVersion version) {
+            MapShape.Named<String, Fields> entry, ClusterVersion version, int nodes) {
         Fields fields = entry.value();
         return new VirtualClusterSpec(
                 entry.key(),
                 fields.value(ClusterKeys.RANGES),
                 fields.optional(ClusterKeys.VIRTUAL_VERSION).orElse(version),
                 settings(fields, ClusterKeys.VIRTUAL_SETTINGS),
+                fields.optional(ClusterKeys.DATA)
+                        .map(bytes -> PreloadSpec.of(
+                                bytes,
+                                fields.value(ClusterKeys.RANGES),
+                                nodes,
+                                fields.optional(ClusterKeys.FULL_BACKUP))),
                 entry.position());
     }
 

@@ -27,6 +27,12 @@ final class LoadBinder {
     private static final long OPEN_RATE_MAX = 1_000_000;
 
     private final Known known;
+    /** Larger values are declared. */
+    private static final int REAL_VALUE_BYTES_MAX = 1 << 20;
+
+    /** Room for a value's name and its filler. */
+    private static final int DECLARED_VALUE_BYTES_MIN = 128;
+
     private final SqlBinder sql;
     private final long horizonNanos;
 
@@ -52,6 +58,7 @@ final class LoadBinder {
         checkTimeout(fields);
         checkShares(fields);
         checkOnly(fields);
+        checkValues(fields);
         return Optional.of(new LoadSpec(
                 entry.key(),
                 virtualCluster,
@@ -96,6 +103,25 @@ final class LoadBinder {
         return known.virtualCluster(name, fields.position(LoadKeys.VIRTUAL_CLUSTER));
     }
 
+    private static boolean isDeclared(Fields fields) {
+        return fields.optional(WorkloadKeys.DECLARED)
+                .orElse(fields.value(WorkloadKeys.VALUE_BYTES) > REAL_VALUE_BYTES_MAX);
+    }
+
+    private void checkValues(Fields fields) {
+        int bytes = fields.value(WorkloadKeys.VALUE_BYTES);
+        if (isDeclared(fields) ? bytes < DECLARED_VALUE_BYTES_MIN : bytes > REAL_VALUE_BYTES_MAX) {
+            known.context()
+                    .report(
+                            fields.position(WorkloadKeys.DECLARED),
+                            Problem.Kind.MEANING,
+                            isDeclared(fields)
+                                    ? "a declared value has 128B to 16MiB"
+                                    : "a real value has 16B to 1MiB",
+                            "change 'value_size', or remove 'declared'");
+        }
+    }
+
     private static Arrivals arrivals(Fields fields, long until) {
         Arrivals.Model model = fields.value(LoadKeys.MODEL);
         return new Arrivals(
@@ -114,6 +140,7 @@ final class LoadBinder {
                 new WorkloadSpec.Kv(
                         fields.value(WorkloadKeys.KEYS),
                         fields.value(WorkloadKeys.VALUE_BYTES),
+                        isDeclared(fields),
                         new WorkloadSpec.Queries(
                                 fields.value(WorkloadKeys.READ_PERCENT),
                                 fields.value(WorkloadKeys.SPAN_PERCENT),

@@ -46,6 +46,12 @@ final class StreamLint {
                             + ", not before the horizon " + DurationText.print(horizonNanos),
                     "give an earlier time, or a later horizon");
         }
+        if (fields.value(StreamKeys.STARTS_COMPLETE) && fields.value(StreamKeys.AT) > 0) {
+            report(
+                    fields.position(StreamKeys.AT),
+                    "a stream with 'starts_complete' exists before the run begins",
+                    "remove 'at' or 'starts_complete'");
+        }
         if (known.clusters().names().size() == 1) {
             report(
                     entry.position(),

@@ -46,6 +46,7 @@ record Streams(List<String> names, List<MapShape.Named<String, Fields>> written)
                 fields.optional(StreamKeys.RETENTION),
                 fields.optional(StreamKeys.EXPIRATION_WINDOW),
                 fields.value(StreamKeys.READER),
+                fields.value(StreamKeys.STARTS_COMPLETE),
                 entry.position());
     }
 

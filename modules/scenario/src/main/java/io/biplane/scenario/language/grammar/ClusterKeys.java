@@ -41,12 +41,23 @@ public final class ClusterKeys {
             SETTINGS_SHAPE,
             "Cluster settings set inside this virtual cluster before the scenario begins.");
 
+    public static final SchemaKey<Long> DATA = optional(
+            "data",
+            Sizes.DATA,
+            "Size of the table <name>_data at the start, before replication. Its rows only declare their size, and lie in at most 64 ranges.");
+    public static final SchemaKey<String> FULL_BACKUP = optional(
+            "full_backup",
+            Names.TEXT,
+            "URI of an s3:// collection that has a full backup at the start, with all of 'data'. Taking it costs the run nothing.");
+
     /** One virtual cluster. */
     public static final SectionShape VIRTUAL_CLUSTER = SectionShape.of(
             "virtual-cluster",
             "An application virtual cluster: a data plane with its own SQL servers, settings and "
                     + "version.",
             RANGES,
+            DATA,
+            FULL_BACKUP,
             VIRTUAL_VERSION,
             VIRTUAL_SETTINGS);
 

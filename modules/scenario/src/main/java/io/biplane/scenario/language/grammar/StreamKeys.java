@@ -47,6 +47,12 @@ public final class StreamKeys {
             "false",
             "Whether the standby gets a reader cluster (READ VIRTUAL CLUSTER), which sql steps name as west.main-readonly.");
 
+    public static final SchemaKey<Boolean> STARTS_COMPLETE = defaulted(
+            "starts_complete",
+            Names.BOOLEAN,
+            "false",
+            "Whether the stream is replicating at the start, and the standby has all of the source's 'data'. The initial scan then costs the run nothing.");
+
     public static final SectionShape STREAM = SectionShape.of(
             "stream",
             "A stream of physical cluster replication (CREATE VIRTUAL CLUSTER … FROM REPLICATION). Both clusters get rangefeeds and a user for it.",
@@ -55,7 +61,8 @@ public final class StreamKeys {
             AT,
             RETENTION,
             EXPIRATION_WINDOW,
-            READER);
+            READER,
+            STARTS_COMPLETE);
 
     private static final String LATEST = "latest";
 

@@ -1,12 +1,14 @@
 package io.biplane.scenario.language.grammar;
 
 import static io.biplane.scenario.language.schema.SchemaKey.defaulted;
+import static io.biplane.scenario.language.schema.SchemaKey.optional;
 
 import io.biplane.base.random.Latency;
 import io.biplane.scenario.language.schema.Drawable;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.language.types.Sizes;
 import io.biplane.scenario.model.WorkloadSpec;
 
 import java.util.Arrays;
@@ -37,7 +39,11 @@ public final class WorkloadKeys {
             "1000",
             "Number of distinct keys, spread over the ranges; an unwritten key returns no row (kv).");
     public static final SchemaKey<Integer> VALUE_BYTES =
-            defaulted("value_size", Quantities.BYTES, "64B", "Size of a written value (kv).");
+            defaulted("value_size", Sizes.VALUE, "64B", "Size of a written value (kv).");
+    public static final SchemaKey<Boolean> DECLARED = optional(
+            "declared",
+            Names.BOOLEAN,
+            "Whether values only declare their size, and take no memory. Disks, links and backups see the full size. Default: true above 1MiB (kv).");
     public static final SchemaKey<Integer> ACCOUNTS = defaulted(
             "accounts",
             new Drawable<>(Quantities.count("account-count", 2, 1_000_000)),
@@ -101,6 +107,7 @@ public final class WorkloadKeys {
             STATEMENTS,
             KEYS,
             VALUE_BYTES,
+            DECLARED,
             ACCOUNTS,
             MAX_TRANSFER,
             ROWS,
@@ -133,7 +140,7 @@ public final class WorkloadKeys {
 
     private static List<SchemaKey<?>> of(WorkloadSpec.Kind kind) {
         return switch (kind) {
-            case KV -> List.of(READ_PERCENT, SPAN_PERCENT, STATEMENTS, KEYS, VALUE_BYTES);
+            case KV -> List.of(READ_PERCENT, SPAN_PERCENT, STATEMENTS, KEYS, VALUE_BYTES, DECLARED);
             case BANK -> List.of(ACCOUNTS, MAX_TRANSFER);
             case RECORDS -> List.of(READ_PERCENT, ROWS, SECONDARY_INDEX, SCHEMA_CHANGE_PERCENT);
             case APPEND -> List.of(LISTS, MAX_TXN_LENGTH, MAX_WRITES_PER_KEY, THINK);

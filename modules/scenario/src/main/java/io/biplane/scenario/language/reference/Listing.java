@@ -92,6 +92,10 @@ public final class Listing {
                 Metric.RangesWithoutQuorum.WORD,
                 "the most ranges at one time of which no majority of voters is up and connected;"
                         + " sampled each second, system ranges included"));
+        rows.add(
+                new Row(
+                        Metric.UnderreplicatedTime.WORD,
+                        "for how long some range had a voter on a node that is not live; sampled each second"));
         rows.add(new Row("count(<kind>)", "state changes of a kind, as count(kv.redirect)"));
         return rows;
     }

@@ -149,7 +149,8 @@ public final class ConditionText {
             case Metric.OfLoad load -> load.metric() == LoadMetric.TIME_TO_RECOVER;
             case Metric.OfStream stream -> stream.metric() != StreamMetric.LAG;
             case Metric.StepDuration _ -> true;
-            case Metric.OfEvents _, Metric.RangesWithoutQuorum _ -> false;
+            case Metric.OfEvents _, Metric.RangesWithoutQuorum _, Metric.UnderreplicatedTime _ ->
+                false;
         };
         if (isKnownOnlyAtEnd) {
             throw BadValue.meaning("a step cannot wait for '" + name

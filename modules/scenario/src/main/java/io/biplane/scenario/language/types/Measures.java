@@ -41,7 +41,8 @@ public final class Measures {
             Names.NAME + "\\.(" + String.join("|", STREAM_METRICS.keySet()) + ")";
     private static final String METRIC_PATTERN = Names.NAME + "(\\.[a-z0-9_-]+){0,2}\\.("
             + String.join("|", LOAD_METRICS.keySet()) + ")"
-            + "|" + OF_STREAM + "|duration|" + Metric.RangesWithoutQuorum.WORD + "|" + COUNT + "|"
+            + "|" + OF_STREAM + "|duration|" + Metric.RangesWithoutQuorum.WORD + "|"
+            + Metric.UnderreplicatedTime.WORD + "|" + COUNT + "|"
             + String.join("|", COVERAGE.keySet());
 
     private static final String BOUND_PATTERN =
@@ -170,6 +171,9 @@ public final class Measures {
         }
         if (text.equals(Metric.RangesWithoutQuorum.WORD)) {
             return new Metric.RangesWithoutQuorum();
+        }
+        if (text.equals(Metric.UnderreplicatedTime.WORD)) {
+            return new Metric.UnderreplicatedTime();
         }
         if (COVERAGE.containsKey(text)) {
             return new Metric.OfEvents(text, COVERAGE.get(text).stateChange());

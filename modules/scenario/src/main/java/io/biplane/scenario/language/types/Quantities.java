@@ -104,17 +104,6 @@ public final class Quantities {
     /** A whole number of percent. */
     public static final ScalarType<Integer> PERCENT = count("percent", 0, 100);
 
-    private static final int BYTES_MIN = 16;
-    private static final int BYTES_MAX = 1 << 20;
-
-    /** Bytes. */
-    public static final ScalarType<Integer> BYTES = ScalarType.text(
-            "bytes",
-            "a size such as 64B or 4KiB",
-            "64B",
-            "[1-9][0-9]{0,6}(B|KiB)",
-            (text, position) -> bytes(text));
-
     /** Operations of one client of a load. */
     public static final ScalarType<Arrivals.Operations> OPERATIONS = ScalarType.text(
             "operations",
@@ -325,23 +314,6 @@ public final class Quantities {
                     "'" + text + "' is no percentage from 0% to 99%", "write it like 60%");
         }
         return share(text);
-    }
-
-    private static int bytes(String text) throws BadValue {
-        if (!text.matches("[1-9][0-9]{0,6}(B|KiB)")) {
-            throw BadValue.shape("'" + text + "' is no size", "write it like 64B or 4KiB");
-        }
-        boolean kibi = text.endsWith("KiB");
-        long count = Long.parseLong(text.substring(0, text.length() - (kibi ? 3 : 1)));
-        long bytes = kibi ? count * 1024 : count;
-        if (bytes < BYTES_MIN) {
-            throw BadValue.meaning("'" + text + "' is too small: a value says which write it is of,"
-                    + " and that takes " + BYTES_MIN + "B");
-        }
-        if (bytes > BYTES_MAX) {
-            throw BadValue.meaning("'" + text + "' is more than 1024KiB");
-        }
-        return (int) bytes;
     }
 
     static void checkOrder(double from, double to) throws BadValue {

@@ -1,8 +1,11 @@
 package io.biplane.scenario.language.types;
 
+import io.biplane.base.codec.DeclaredLength;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +40,67 @@ public final class Sizes {
                 return size(random.between(from, to)) + "/s";
             });
 
+    private static final Pattern AMOUNT_PATTERN =
+            Pattern.compile("([0-9]{1,7}(?:\\.[0-9]{1,3})?) ?(?:([kKMGT])(i?))?B");
+
+    private static final List<String> DECIMAL_UNITS = List.of("B", "kB", "MB", "GB", "TB");
+
+    /** Preloaded bytes. At the most they are about 600,000 rows. */
+    public static final ScalarType<Long> DATA = ScalarType.text(
+            "data-size",
+            "a size from 1MB to 10TB, such as 500GB or 2TiB",
+            "500GB",
+            AMOUNT_PATTERN.pattern(),
+            (text, _) ->
+                    amount(text, 1_000_000L, 10_000_000_000_000L, "1MB to 10TB", "500GB or 2TB"));
+
+    /** Bytes of one value. It names its write, which takes 16 bytes. */
+    public static final ScalarType<Integer> VALUE = ScalarType.text(
+            "bytes",
+            "a size from 16B to 16MiB, such as 64B, 4KiB or 1MB",
+            "64B",
+            AMOUNT_PATTERN.pattern(),
+            (text, _) -> (int)
+                    amount(text, 16, DeclaredLength.BYTES_MAX, "16B to 16MiB", "64B, 4KiB or 1MB"));
+
     private Sizes() {}
+
+    /** With three digits and a decimal unit, such as {@code 31.3 GB}. */
+    public static String print(double bytes) {
+        double amount = bytes;
+        int unit = 0;
+        for (; amount >= 999.5 && unit < DECIMAL_UNITS.size() - 1; unit++) {
+            amount /= 1000;
+        }
+        return BigDecimal.valueOf(amount)
+                        .round(new MathContext(3))
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + " " + DECIMAL_UNITS.get(unit);
+    }
+
+    private static long amount(String text, long min, long max, String range, String examples)
+            throws BadValue {
+        Matcher parts = AMOUNT_PATTERN.matcher(text);
+        if (!parts.matches()) {
+            throw BadValue.shape(
+                    "'" + text + "' is not a size with its unit",
+                    "write a size from " + range + ", like " + examples);
+        }
+        long bytes = Math.round(scaled(parts));
+        if (bytes < min || bytes > max) {
+            throw BadValue.meaning("'" + text + "' is not a size from " + range);
+        }
+        return bytes;
+    }
+
+    /** The number in the first group, times the prefix in the next two. */
+    private static double scaled(Matcher parts) {
+        int power =
+                parts.group(2) == null ? 0 : "KMGT".indexOf(parts.group(2).replace('k', 'K')) + 1;
+        return Double.parseDouble(parts.group(1))
+                * StrictMath.pow("i".equals(parts.group(3)) ? 1024 : 1000, power);
+    }
 
     /** The prefixes k, M and G are powers of 1000, and with an i powers of 1024. */
     private static long bytesPerSecond(String text) throws BadValue {
@@ -47,10 +110,7 @@ public final class Sizes {
                     "'" + text + "' is no bandwidth above 0",
                     "write it like 125MiB/s, 25kB/s or 20Mbit/s");
         }
-        int power =
-                parts.group(2) == null ? 0 : "KMG".indexOf(parts.group(2).replace('k', 'K')) + 1;
-        double amount = Double.parseDouble(parts.group(1))
-                * StrictMath.pow("i".equals(parts.group(3)) ? 1024 : 1000, power);
+        double amount = scaled(parts);
         return Math.max(1, Math.round(parts.group(4).equals("B/s") ? amount : amount / Byte.SIZE));
     }
 
