@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 /**
  * The cluster settings that the simulation acts on are those that some class declares as a
  * {@link Setting}. From the handles come the list that {@code lint} goes by and
- * {@code docs/settings.md}.
+ * {@code docs/reference/settings.md}.
  */
 class ActingSettingsTest {
     private static final int ACTING_MIN = 30;
     private static final Path LIST =
             Path.of("../settings/src/main/resources/io/biplane/settings/registry/acting.csv");
-    private static final Path PAGE = Path.of("../../docs/settings.md");
+    private static final Path PAGE = Path.of("../../docs/reference/settings.md");
     private static final Path SEEN = Path.of("src/test/resources/settings-seen.csv");
 
     /** Class that declares it, by name. Loading a handle binds it: one that does not fit fails. */

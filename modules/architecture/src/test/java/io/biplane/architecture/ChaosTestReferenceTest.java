@@ -27,7 +27,7 @@ class ChaosTestReferenceTest {
     void the_page_is_what_the_annotations_say() throws IOException, ReflectiveOperationException {
         StringBuilder page = new StringBuilder("# Reference of chaos tests\n\n"
                 + "The annotations of a chaos test, in package `io.biplane.junit`."
-                + " [chaos-tests.md](chaos-tests.md) starts with a first test.\n\n"
+                + " [chaos-tests.md](../chaos-tests.md) starts with a first test.\n\n"
                 + "This page is generated from the annotations: `mvn test -pl modules/architecture"
                 + " -am -Dtest=ChaosTestReferenceTest -Dsurefire.failIfNoSpecifiedTests=false"
                 + " -Dgolden.rewrite=true`.\n");
@@ -39,7 +39,9 @@ class ChaosTestReferenceTest {
                         page, DOCUMENTED.matcher(file.getValue()).results().toList());
             }
         }
-        Golden.check(RepositoryText.ROOT.resolve("docs/chaos-test-reference.md"), page.toString());
+        Golden.check(
+                RepositoryText.ROOT.resolve("docs/reference/chaos-test-reference.md"),
+                page.toString());
     }
 
     private static void addAnnotation(StringBuilder page, List<MatchResult> comments)

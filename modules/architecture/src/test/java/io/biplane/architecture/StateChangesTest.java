@@ -30,13 +30,13 @@ import java.util.regex.Pattern;
  * State changes are records below a sealed interface a layer. Their kinds are what users write and
  * read: words of {@code sometimes}, {@code event(kind)}, lines of {@code events.jsonl}. So each
  * kind has a word or a reason for none, each word has a record, two records share a kind only where
- * that is meant, and nothing is declared that no code tells of. {@code docs/state-changes.md} lists
- * them all.
+ * that is meant, and nothing is declared that no code tells of.
+ * {@code docs/reference/state-changes.md} lists them all.
  *
  * <p>A record says its kind only when there is one, so one of each is made of plain values.
  */
 class StateChangesTest {
-    private static final Path PAGE = Path.of("../../docs/state-changes.md");
+    private static final Path PAGE = Path.of("../../docs/reference/state-changes.md");
     private static final Pattern KIND = Pattern.compile("[a-z]+(_[a-z]+)*(\\.[a-z]+(_[a-z]+)*)+");
     private static final Pattern FIELD = Pattern.compile("[a-z]+(_[a-z]+)*");
 
@@ -205,7 +205,7 @@ class StateChangesTest {
         assertThat(Boolean.getBoolean("golden.rewrite"))
                 .as("rewritten; read the difference: a changed kind or field changes digests")
                 .isFalse();
-        assertThat(Files.readString(PAGE)).as("docs/state-changes.md").isEqualTo(page);
+        assertThat(Files.readString(PAGE)).as("docs/reference/state-changes.md").isEqualTo(page);
     }
 
     private static String page() {

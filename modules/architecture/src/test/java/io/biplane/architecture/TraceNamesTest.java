@@ -28,14 +28,14 @@ import java.util.regex.Pattern;
 
 /**
  * The digest of a run folds the names of messages. So that it does not change when a class moves,
- * every kind of message has a name of its own, and {@code docs/trace-names.md} lists them: a name
- * that changes there changes digests.
+ * every kind of message has a name of its own, and {@code docs/reference/trace-names.md} lists
+ * them: a name that changes there changes digests.
  *
  * <p>A message is what an actor can be told: whatever fits the type argument of a reference, a
  * behaviour or a context somewhere in the product.
  */
 class TraceNamesTest {
-    private static final Path PAGE = Path.of("../../docs/trace-names.md");
+    private static final Path PAGE = Path.of("../../docs/reference/trace-names.md");
     private static final Pattern FORM = Pattern.compile("[a-z]+(-[a-z]+)*\\.[a-z]+(-[a-z]+)*");
     private static final Set<String> HOLDERS = new TreeSet<>(List.of(
             "akka.actor.typed.ActorRef",
@@ -87,7 +87,7 @@ class TraceNamesTest {
         assertThat(Boolean.getBoolean("golden.rewrite"))
                 .as("rewritten; read the difference: a changed name changes digests")
                 .isFalse();
-        assertThat(Files.readString(PAGE)).as("docs/trace-names.md").isEqualTo(page);
+        assertThat(Files.readString(PAGE)).as("docs/reference/trace-names.md").isEqualTo(page);
     }
 
     private static String page() {

@@ -25,11 +25,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What goes from one host to another is a message with a codec; {@code docs/wire.md} lists them.
- * The compiler holds {@code Transport.send} to that, these rules the rest.
+ * What goes from one host to another is a message with a codec; {@code docs/reference/wire.md}
+ * lists them. The compiler holds {@code Transport.send} to that, these rules the rest.
  */
 class WireMessagesTest {
-    private static final Path PAGE = Path.of("../../docs/wire.md");
+    private static final Path PAGE = Path.of("../../docs/reference/wire.md");
 
     private static List<Class<?>> messages() {
         List<Class<?>> messages = new ArrayList<>();
@@ -87,7 +87,7 @@ class WireMessagesTest {
         assertThat(Boolean.getBoolean("golden.rewrite"))
                 .as("rewritten; read the difference: a number that changes breaks older builds")
                 .isFalse();
-        assertThat(Files.readString(PAGE)).as("docs/wire.md").isEqualTo(page);
+        assertThat(Files.readString(PAGE)).as("docs/reference/wire.md").isEqualTo(page);
     }
 
     private static String page() {

@@ -11,6 +11,6 @@
  *
  * <p>Left out: everything that happens in virtual time. Invariants: results go to standard output,
  * all else to standard error; every way to end has a code in
- * {@link io.biplane.search.process.ExitCode}. Source: docs/reference/conventions.md §2.
+ * {@link io.biplane.search.process.ExitCode}. Names of flags and files follow Jepsen.
  */
 package io.biplane.cli;

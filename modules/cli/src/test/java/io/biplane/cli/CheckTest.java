@@ -37,7 +37,7 @@ class CheckTest {
 
     static List<Example> examples() throws IOException {
         List<Example> examples = new ArrayList<>();
-        for (String line : Files.readAllLines(ROOT.resolve("docs/history-format.md"))) {
+        for (String line : Files.readAllLines(ROOT.resolve("docs/reference/history-format.md"))) {
             Matcher row = EXAMPLE.matcher(line);
             if (row.matches()) {
                 List<String> arguments = new ArrayList<>(List.of(row.group(1).split(" ")));

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What {@code docs/cli.md} promises to programs is there. */
+/** What {@code docs/reference/cli.md} promises to programs is there. */
 class CliPageTest {
     private static final Pattern COMMAND = Pattern.compile("\\./biplane ([a-z]+)");
     private static final Pattern FIELD = Pattern.compile("(?m)^\\| `([a-z\\[\\].]+)` \\|");
@@ -25,7 +25,7 @@ class CliPageTest {
     private Path folder;
 
     private static String page() throws IOException {
-        return Files.readString(Path.of("..", "..", "docs", "cli.md"));
+        return Files.readString(Path.of("..", "..", "docs", "reference", "cli.md"));
     }
 
     private static TreeSet<String> named(Pattern pattern, String text) {

@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * Commands that simulate nothing, and wrong usage: message on standard error, code as
- * docs/reference/conventions.md §2.2 has it.
+ * docs/reference/cli.md has it.
  */
 class UsageTest {
     private static final String DRAIN = "../../scenarios/operations/drain.yaml";

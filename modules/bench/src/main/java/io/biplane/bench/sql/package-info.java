@@ -9,7 +9,6 @@
  *
  * <p>Thread and time: one thread, its CPU time.
  *
- * <p>Sources: docs/reference/sql.md §1 gives the figures of a prototype; its alarm is 5 µs for a
- * cached point statement.
+ * <p>A cached point statement should cost less than 5 µs of real time.
  */
 package io.biplane.bench.sql;

@@ -3,8 +3,8 @@
  * modules/checker test -Dtest=LockHistoryTest} or by its {@code main}.
  *
  * <p>Entry type: {@link io.biplane.checker.example.LockHistory}, a sequential model of a lock and
- * the lines that judge a history by it. docs/history-format.md shows it; a test holds the two
- * equal.
+ * the lines that judge a history by it. docs/reference/history-format.md shows it; a test holds the
+ * two equal.
  *
  * <p>Thread and time: the caller's thread; no time. Left out: everything else, so that it stays one
  * page.

@@ -4,8 +4,8 @@
  * <p>Entry types: {@link io.biplane.checker.history.HistoryReader} (JSON lines to events),
  * {@link io.biplane.checker.history.Pairing} (events to operations, as they are read) and
  * {@link io.biplane.checker.history.HistoryWriter}. The format is described in
- * {@code docs/history-format.md}; its words are Jepsen's: {@code invoke}, then {@code ok},
- * {@code fail} (certainly did not happen) or {@code info} (unknown).
+ * {@code docs/reference/history-format.md}; its words are Jepsen's: {@code invoke}, then
+ * {@code ok}, {@code fail} (certainly did not happen) or {@code info} (unknown).
  *
  * <p>Invariants: a process runs one operation at a time; an event's index is its position in the
  * history, and real-time order is the order of indexes, never of clocks. An operation that never

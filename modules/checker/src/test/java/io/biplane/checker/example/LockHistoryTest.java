@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A model of one's own, as docs/history-format.md shows it. */
+/** A model of one's own, as docs/reference/history-format.md shows it. */
 @Isolated
 class LockHistoryTest {
     /** Both clients are told that they hold the lock, one after the other. */
@@ -67,7 +67,7 @@ class LockHistoryTest {
                         lines.indexOf(
                                 "public final class LockHistory implements" + " Model<Boolean> {"),
                         lines.size()));
-        assertThat(Path.of("../../docs/history-format.md")).content().contains(code);
+        assertThat(Path.of("../../docs/reference/history-format.md")).content().contains(code);
         assertThat(lines).hasSizeLessThanOrEqualTo(50);
     }
 }

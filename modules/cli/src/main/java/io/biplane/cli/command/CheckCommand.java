@@ -51,7 +51,7 @@ import java.util.concurrent.Callable;
             "Exit codes: 0 valid; 1 invalid; 2 usage error; 3 unknown; 4 the history does"
                     + " not parse. With several models or histories the worst code wins, in the"
                     + " order 70, 4, 2, 1, 3, 0.",
-            "The formats are described in docs/history-format.md."
+            "The formats are described in docs/reference/history-format.md."
         })
 final class CheckCommand implements Callable<Integer> {
     private final CliEnvironment environment;

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * The parts of a run that scopes mean, and the one that an operation belongs to, by the table of
- * scopes in docs/scenario-reference.md. Times are virtual nanoseconds from the run's zero.
+ * scopes in docs/reference/scenario-reference.md. Times are virtual nanoseconds from the run's
+ * zero.
  */
 record Parts(VariantResult result, Scenario scenario, long endNanos) {
     static final long SECOND = 1_000_000_000L;

@@ -16,7 +16,10 @@ import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The metrics of docs/scenario-reference.md in a part of a run, worked out from its files. */
+/**
+ * The metrics of docs/reference/scenario-reference.md in a part of a run, worked out from its
+ * files.
+ */
 record Readings(Account account, Parts parts) {
     /** Whether a metric has a second reading. A history shows neither retries nor quorums. */
     static boolean canRead(Metric metric) {

@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * A second reading of a run: counts, latencies and verdicts of its summary, worked out anew from
- * its files by the words of docs/scenario-reference.md, without any code of the measures. Slow and
- * plain on purpose.
+ * its files by the words of docs/reference/scenario-reference.md, without any code of the measures.
+ * Slow and plain on purpose.
  */
 final class SummaryOracle {
     /** Means and ratios are rounded. */

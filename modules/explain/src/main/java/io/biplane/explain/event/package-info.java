@@ -3,7 +3,7 @@
  *
  * <p>Entry type: {@link io.biplane.explain.event.EventSentence}.
  *
- * <p>Invariant: a sentence names only the host and the fields in docs/state-changes.md.
+ * <p>Invariant: a sentence names only the host and the fields in docs/reference/state-changes.md.
  *
  * <p>Left out: which events a reader shows, and in what order.
  *

@@ -27,7 +27,7 @@ public interface Cluster {
     /**
      * How often something has happened since the load began, in any cluster:
      * {@code breaker.tripped}, {@code lease.transferred}. The kinds are those of
-     * docs/state-changes.md and of a report's {@code events.jsonl}.
+     * docs/reference/state-changes.md and of a report's {@code events.jsonl}.
      *
      * @throws TestMistake when there is no such kind
      */

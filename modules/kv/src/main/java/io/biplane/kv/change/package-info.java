@@ -9,6 +9,6 @@
  * they are asked for. Runs on the thread that runs the simulation; has no time of its own.
  *
  * <p>Left out: who listens, and what the ranges' side tells ({@code io.biplane.kvserver.change}).
- * {@code docs/state-changes.md} lists all.
+ * {@code docs/reference/state-changes.md} lists all.
  */
 package io.biplane.kv.change;

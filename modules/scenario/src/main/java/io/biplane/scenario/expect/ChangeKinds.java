@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The kinds of state change that a run can tell of, but for those of faults. A kind that is none
  * never happens, so whoever waits for one or counts it is told. A test holds the list to the
- * records; docs/state-changes.md has their fields.
+ * records; docs/reference/state-changes.md has their fields.
  */
 public final class ChangeKinds {
     /** In ascending order. */

@@ -14,7 +14,8 @@ class CommittedReferenceTest {
     @Test
     void when_keysChange_then_theCommittedReferenceChangesWithThem() throws Exception {
         Golden.check(
-                SampleScenarios.ROOT.resolve("docs/scenario-reference.md"), ReferencePage.print());
+                SampleScenarios.ROOT.resolve("docs/reference/scenario-reference.md"),
+                ReferencePage.print());
     }
 
     @Test
@@ -36,11 +37,11 @@ class CommittedReferenceTest {
 
                 The scenario key `buggify` selects the active points: `none` (the default), `drawn` (a quarter of them, chosen by the seed), `all`, or their names.
 
-                A [swarm](swarm.md) uses `drawn` for half of its seeds, so each point is active with one seed in eight. Its summary counts the runs in which each point was active
+                A [swarm](../swarm.md) uses `drawn` for half of its seeds, so each point is active with one seed in eight. Its summary counts the runs in which each point was active
                 and fired. Firings during the set-up or before the mark of `--from` are not counted, except for `raft.small_messages` and `journal.snapshot_early`, which last for
                 a replica's lifetime.
-                [`biplane shrink`](debugging.md#shrink) removes the points that a failure does not need.
-                [`small-constants`](../scenarios/faults/small-constants.yaml) activates the points that shrink constants, so that each of its runs truncates logs, compacts and
+                [`biplane shrink`](../debugging.md#shrink) removes the points that a failure does not need.
+                [`small-constants`](../../scenarios/faults/small-constants.yaml) activates the points that shrink constants, so that each of its runs truncates logs, compacts and
                 replays journals, and sends a snapshot.
 
                 An active point fires with its own probability each time the code reaches it. Points that can cost a range its lease or its leader are suspended from a `heal` of
@@ -60,6 +61,6 @@ class CommittedReferenceTest {
                                     ? "; suspended when all faults are healed"
                                     : "")));
         }
-        Golden.check(SampleScenarios.ROOT.resolve("docs/buggify.md"), page.toString());
+        Golden.check(SampleScenarios.ROOT.resolve("docs/reference/buggify.md"), page.toString());
     }
 }

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How the process ends. Source of the numbers: docs/reference/conventions.md §2.2; usage 2 and 70
- * as Unix has them.
+ * How the process ends. Source of the numbers: Jepsen for 0, 1 and its "unknown", which is 3 here;
+ * Unix for 2, 70 and 128 plus a signal's number.
  */
 public enum ExitCode {
     /** Every check and threshold held. */

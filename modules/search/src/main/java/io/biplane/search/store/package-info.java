@@ -8,6 +8,6 @@
  *
  * <p>Wall-clock time appears in folder names and {@code biplane.log} only. Left out: reports,
  * histories and logs of nodes, which the engine and the report writers put into the folder. Source:
- * docs/reference/conventions.md §2.3.
+ * Jepsen's {@code store} folder, with JSON for EDN and SVG for PNG.
  */
 package io.biplane.search.store;

@@ -131,14 +131,18 @@ class ChronologyTest {
     @Test
     void each_change_of_state_that_is_told_has_words() throws Exception {
         Pattern row = Pattern.compile("\\| `([a-z_.]+)` \\|([^|]*)\\|.*");
-        List<String> changes = Files.readAllLines(Path.of("../../docs/state-changes.md")).stream()
-                .map(row::matcher)
-                .filter(Matcher::matches)
-                .map(kind -> kind.group(1)
-                        + kind.group(2).replaceAll(",? `(\\w+)`", " $1=1").stripTrailing())
-                .map(text -> text.replace("up=1", "up=true"))
-                .filter(text -> NotableChange.isTold(text) || text.startsWith("session.moved"))
-                .toList();
+        List<String> changes =
+                Files.readAllLines(Path.of("../../docs/reference/state-changes.md")).stream()
+                        .map(row::matcher)
+                        .filter(Matcher::matches)
+                        .map(kind -> kind.group(1)
+                                + kind.group(2)
+                                        .replaceAll(",? `(\\w+)`", " $1=1")
+                                        .stripTrailing())
+                        .map(text -> text.replace("up=1", "up=true"))
+                        .filter(text ->
+                                NotableChange.isTold(text) || text.startsWith("session.moved"))
+                        .toList();
 
         assertThat(changes)
                 .hasSizeGreaterThan(40)

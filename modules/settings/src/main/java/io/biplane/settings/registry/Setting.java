@@ -5,7 +5,7 @@ import java.util.function.Function;
 
 /**
  * A cluster setting that the simulation acts on, with the type of its value. Declared as a constant
- * of the class that works by it; {@code docs/settings.md} lists all there are.
+ * of the class that works by it; {@code docs/reference/settings.md} lists all there are.
  *
  * <p>A handle is bound to the registry's row of that name when its class is loaded, and fails then
  * when there is no such row, or when type or scope are others. A test loads them all, so that such

@@ -15,7 +15,6 @@
  *
  * <p>Thread and time: pure functions of tree and catalog snapshot; no clock.
  *
- * <p>Sources: PostgreSQL 15 manual chapter 10 (type conversion), SELECT page; docs/reference/sql.md
- * §2.3, §2.6.
+ * <p>Sources: PostgreSQL 15 manual chapter 10 (type conversion), SELECT page.
  */
 package io.biplane.sql.bind;

@@ -14,7 +14,5 @@
  * computes for long without waiting lets others go first ({@link io.biplane.sql.exec.TimeSlice}).
  *
  * <p>Thread and time: the session's thread; no clock.
- *
- * <p>Sources: docs/reference/sql.md §2.4.
  */
 package io.biplane.sql.exec;

@@ -14,7 +14,6 @@
  * <p>Thread and time: pure functions. ANTLR's static prediction cache is shared by all threads; it
  * speeds up, it never changes a result.
  *
- * <p>Sources: PostgreSQL 15 manual, SQL command pages; CockroachDB v24 statement pages;
- * docs/reference/sql.md §2.2.
+ * <p>Sources: PostgreSQL 15 manual, SQL command pages; CockroachDB v24 statement pages.
  */
 package io.biplane.sql.parse;

@@ -26,10 +26,7 @@ import java.util.Optional;
  * work is not done again: see {@code io.biplane.sql.generic}.
  */
 public final class PlanCache {
-    /**
-     * Source: docs/reference/sql.md §2.5 finds 50 enough for a workload; four times that leaves
-     * room.
-     */
+    /** Fifty plans are enough for a typical workload; four times that leaves room. */
     static final int DEFAULT_CAPACITY = 200;
 
     private record PlanKey(String text, String database, List<SqlType> declared) {}

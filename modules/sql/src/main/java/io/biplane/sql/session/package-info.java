@@ -19,7 +19,7 @@
  * {@link io.biplane.sql.session.SessionEnvironment#nowMicros()}, read once per statement or
  * transaction.
  *
- * <p>Sources: PostgreSQL 15 manual chapter 13 and its protocol's transaction states;
- * docs/reference/sql.md §2; CockroachDB's automatic retries ("Transaction retry error reference").
+ * <p>Sources: PostgreSQL 15 manual chapter 13 and its protocol's transaction states; CockroachDB's
+ * automatic retries ("Transaction retry error reference").
  */
 package io.biplane.sql.session;

@@ -16,6 +16,6 @@
  * <p>Thread and time: pure functions and immutable values; no clock.
  *
  * <p>Sources: PostgreSQL 15 manual, chapters 8–10 and {@code pg_type}; CockroachDB
- * {@code pkg/util/encoding}; docs/reference/sql.md §2.6.
+ * {@code pkg/util/encoding}.
  */
 package io.biplane.sql.types;

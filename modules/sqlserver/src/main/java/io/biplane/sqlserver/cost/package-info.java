@@ -11,6 +11,6 @@
  *
  * <p>Thread and time: values; no clock.
  *
- * <p>Sources: docs/reference/sql.md §2.4; published kv95 figures.
+ * <p>Source: published kv95 figures.
  */
 package io.biplane.sqlserver.cost;

@@ -9,6 +9,6 @@
  * digest folds; they stay when a record or one of its components is renamed. Values are immutable.
  * Runs on the thread that runs the simulation; has no time of its own.
  *
- * <p>Left out: who listens. {@code docs/state-changes.md} lists all.
+ * <p>Left out: who listens. {@code docs/reference/state-changes.md} lists all.
  */
 package io.biplane.testbed.change;

@@ -5,7 +5,8 @@
  *
  * <p>Leaves out: the codecs themselves, which lie beside their messages.
  *
- * <p>Invariants: every message between hosts has a codec here; {@code docs/wire.md} lists them.
+ * <p>Invariants: every message between hosts has a codec here; {@code docs/reference/wire.md} lists
+ * them.
  *
  * <p>Thread and time: immutable; no time.
  */

@@ -80,8 +80,9 @@ public final class ConditionText {
      */
     public static String kind(String text, List<String> known) throws BadValue {
         if (!known.contains(text)) {
-            throw BadValue.meaning("unknown kind of event '" + text + "'"
-                    + Suggestion.hint(text, known) + "; docs/state-changes.md lists them");
+            throw BadValue.meaning(
+                    "unknown kind of event '" + text + "'" + Suggestion.hint(text, known)
+                            + "; docs/reference/state-changes.md lists them");
         }
         return text;
     }
