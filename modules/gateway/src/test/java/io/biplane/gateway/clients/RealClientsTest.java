@@ -25,6 +25,8 @@ import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.AvailableSettings;
 import org.hibernate.cfg.Configuration;
+import org.hibernate.dialect.CockroachDialect;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -183,6 +185,10 @@ class RealClientsTest {
                 // By default a failed schema statement is only logged.
                 .setProperty(AvailableSettings.HBM2DDL_HALT_ON_ERROR, true)
                 .buildSessionFactory()) {
+            assertThat(sessions.unwrap(SessionFactoryImplementor.class)
+                            .getJdbcServices()
+                            .getDialect())
+                    .isInstanceOf(CockroachDialect.class);
             sessions.getSchemaManager().validate();
 
             Author written = new Author();

@@ -67,7 +67,12 @@ public sealed interface Expr {
 
     record When(Expr condition, Expr result) {}
 
-    record Cast(Expr operand, TypeName type, int position) implements Expr {}
+    /** @param isAnnotation for {@code :::}, which says what type the operand has */
+    record Cast(Expr operand, TypeName type, boolean isAnnotation, int position) implements Expr {
+        public Cast(Expr operand, TypeName type, int position) {
+            this(operand, type, false, position);
+        }
+    }
 
     /** {@code (SELECT …)} as a value: one column, at most one row. */
     record Subquery(Statement.Select query, int position) implements Expr {}
@@ -138,7 +143,8 @@ public sealed interface Expr {
     enum UnaryOperator {
         NOT,
         MINUS,
-        PLUS
+        PLUS,
+        COMPLEMENT
     }
 
     /** What IS asks. */
@@ -182,7 +188,18 @@ public sealed interface Expr {
         CONTAINED("<@"),
         HAS_KEY("?"),
         HAS_ANY_KEY("?|"),
-        HAS_ALL_KEYS("?&");
+        HAS_ALL_KEYS("?&"),
+        BIT_XOR("#"),
+        SHIFT_LEFT("<<"),
+        SHIFT_RIGHT(">>"),
+        OVERLAPS("&&"),
+        WITHIN_NETWORK("<<="),
+        AROUND_NETWORK(">>="),
+        /** Only before ANY and ALL; otherwise there is {@link Like}. */
+        LIKE("LIKE"),
+        NOT_LIKE("NOT LIKE"),
+        ILIKE("ILIKE"),
+        NOT_ILIKE("NOT ILIKE");
 
         private final String symbol;
 
@@ -196,6 +213,10 @@ public sealed interface Expr {
 
         public boolean isMatch() {
             return ordinal() >= MATCH.ordinal() && ordinal() <= NOT_MATCH_ANY_CASE.ordinal();
+        }
+
+        public boolean isLike() {
+            return ordinal() >= LIKE.ordinal();
         }
 
         public boolean isComparison() {

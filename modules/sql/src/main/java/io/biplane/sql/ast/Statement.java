@@ -401,6 +401,9 @@ public sealed interface Statement
         ANALYZE
     }
 
+    /** Changes nothing: as in CockroachDB, the functions of an extension are always there. */
+    record CreateExtension(String name) implements Session {}
+
     /** What connection pools send to reset features that a session here cannot have used. */
     enum PoolReset implements Session {
         SESSION_AUTHORIZATION("SET SESSION AUTHORIZATION DEFAULT", "SET"),

@@ -139,6 +139,16 @@ final class ExprBinder {
         return aggregates.met(scope.resolve(column), column.position());
     }
 
+    /**
+     * The columns of the table that {@code expr} names; none if it names no table of this query.
+     */
+    List<Scalar.Column> wholeRow(Expr expr) {
+        List<Scalar.Column> columns =
+                expr instanceof Expr.ColumnName name ? scope.wholeRow(name) : List.of();
+        columns.forEach(column -> aggregates.met(column, expr.position()));
+        return columns;
+    }
+
     private static SqlException misplacedDefault(Expr expr) {
         return new SqlException(
                 SqlState.SYNTAX_ERROR,
@@ -327,6 +337,7 @@ final class ExprBinder {
             case NOT -> not(condition(unary.operand(), "NOT"));
             case PLUS -> coercion.signed(bind(unary.operand()), false, unary.position());
             case MINUS -> negated(unary);
+            case COMPLEMENT -> coercion.complement(bind(unary.operand()), unary.position());
         };
     }
 
@@ -358,8 +369,11 @@ final class ExprBinder {
                         : bind(first);
         depth -= chain.size();
         for (Expr.Cast link : chain) {
-            value = Coercion.fold(coercion.cast(
-                    value, type(link.type()), link.operand().position(), link.position()));
+            SqlType type = type(link.type());
+            value = link.isAnnotation()
+                    ? Annotations.bind(value, type.base(), link, coercion)
+                    : Coercion.fold(
+                            coercion.cast(value, type, link.operand().position(), link.position()));
         }
         return value;
     }

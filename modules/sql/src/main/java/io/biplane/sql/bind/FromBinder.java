@@ -226,7 +226,17 @@ final class FromBinder {
             outputs.add(new Output("ordinality", SqlType.INT8));
         }
         Query.Alias alias = function.alias().orElse(new Query.Alias(name, List.of()));
-        return named(rel, outputs, alias, call.position());
+        Bound bound = named(rel, outputs, alias, call.position());
+        if (outputs.size() > 1
+                || !alias.columns().isEmpty()
+                || outputs.getFirst().name().equals(name)) {
+            return bound;
+        }
+        // The only column has a name of its own, and the alias means it too.
+        Scalar only = bound.scope().column(0);
+        return new Bound(
+                new Rel.Project(rel, List.of(only, only)),
+                bound.scope().withHidden(name, only.type()));
     }
 
     private static Bound named(Rel rel, List<Output> outputs, Query.Alias alias, int position) {

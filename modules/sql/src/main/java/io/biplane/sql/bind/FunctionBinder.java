@@ -19,6 +19,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.json.JsonAccumulator;
 import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.typing.ArrayForms;
 import io.biplane.sql.typing.Coercion;
 
 import java.util.ArrayList;
@@ -51,7 +52,12 @@ final class FunctionBinder {
         return switch (call.name()) {
             case "now", "current_timestamp", "transaction_timestamp" ->
                 noArguments(call, new Scalar.Now(SqlType.TIMESTAMPTZ));
-            case "current_date" -> noArguments(call, today());
+            case "current_date" -> noArguments(call, now("date"));
+            case "localtime" -> now("time");
+            case "localtimestamp" -> now("timestamp");
+            case "clock_timestamp" -> noArguments(call, clock());
+            case "date" -> date(call);
+            case "row_to_json" -> new JsonBinder(exprs).row(call);
             case "unique_rowid" -> noArguments(call, Scalar.RowId.ROW_ID);
             case "unordered_unique_rowid" ->
                 noArguments(
@@ -153,14 +159,13 @@ final class FunctionBinder {
         if (call.isStar() || call.arguments().size() != 1) {
             throw undefined(call, List.of());
         }
-        Scalar bound = exprs.bind(call.arguments().get(0));
+        Scalar bound = JsonBinder.isAggregate(call.name())
+                ? new JsonBinder(exprs).json(call.arguments().get(0))
+                : exprs.bind(call.arguments().get(0));
         Scalar operand = bound.type().kind() == Kind.UNKNOWN
                 ? coercion.implicit(bound, SqlType.STRING, call.position()).orElse(bound)
                 : bound;
-        Scalar taken = JsonBinder.isAggregate(call.name())
-                ? new JsonBinder(exprs).json(operand, call.position())
-                : operand;
-        Aggregate aggregate = Aggregate.of(call.name(), taken)
+        Aggregate aggregate = Aggregate.of(call.name(), operand)
                 .orElseThrow(() -> undefined(call, List.of(operand)));
         return aggregates.add(
                 call.isDistinct() ? aggregate.distinct() : aggregate, call.position());
@@ -197,9 +202,23 @@ final class FunctionBinder {
                 "age", List.of(today, call.arguments().get(0)), false, false, call.position());
     }
 
-    private Scalar today() {
+    private Scalar clock() {
+        return coercion.call(
+                Builtins.overloads("clock_timestamp").getFirst().function(),
+                List.of(new Scalar.Now(SqlType.TIMESTAMPTZ)));
+    }
+
+    private Scalar date(Expr.FunctionCall call) {
+        if (call.arguments().size() != 1) {
+            throw undefined(call, exprs.bind(call.arguments()));
+        }
+        Expr.TypeName type = new Expr.TypeName("date", List.of(), false, call.position());
+        return exprs.bind(new Expr.Cast(call.arguments().getFirst(), type, call.position()));
+    }
+
+    private Scalar now(String type) {
         Scalar now = new Scalar.Now(SqlType.TIMESTAMPTZ);
-        return coercion.cast(now, SqlType.of(Types.named("date").orElseThrow()), 0, 0);
+        return coercion.cast(now, SqlType.of(Types.named(type).orElseThrow()), 0, 0);
     }
 
     private static Scalar noArguments(Expr.FunctionCall call, Scalar scalar) {
@@ -230,6 +249,20 @@ final class FunctionBinder {
             throw undefined(call, arguments);
         }
         return new Scalar.Call(Builtins.nullIf(arguments.get(0).type().kind()), arguments);
+    }
+
+    /** The array decides the element's type, unless it has none itself. */
+    private Scalar append(Expr.FunctionCall call, List<Scalar> arguments) {
+        int at = call.position();
+        Scalar array = new ArrayForms(coercion).settled(arguments.get(0), arguments.get(1), at);
+        Kind kind = array.type().kind().element().orElseThrow(() -> undefined(call, arguments));
+        Scalar element = coercion.implicit(arguments.get(1), SqlType.of(kind.general()), at)
+                .map(general -> coercion.cast(general, SqlType.of(kind), at, at))
+                .orElseThrow(() -> undefined(call, arguments));
+        return new Scalar.Call(
+                ArrayFunctions.find(call.name(), List.of(array.type(), element.type()))
+                        .orElseThrow(),
+                List.of(array, element));
     }
 
     /** What the arguments have to be beside the array itself. */
@@ -268,6 +301,9 @@ final class FunctionBinder {
     private Scalar overload(Expr.FunctionCall call) {
         List<Overload> overloads = Builtins.overloads(call.name());
         List<Scalar> arguments = exprs.bind(call.arguments());
+        if (call.name().equals("array_append") && arguments.size() == 2) {
+            return append(call, arguments);
+        }
         if (ArrayFunctions.NAMES.contains(call.name())) {
             return ofArray(call, arguments);
         }

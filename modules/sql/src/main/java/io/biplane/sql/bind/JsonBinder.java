@@ -86,12 +86,34 @@ final class JsonBinder {
         return exprs.coercion().cast(text, SqlType.STRING, expr.position(), expr.position());
     }
 
-    private Scalar json(Expr expr) {
-        return json(exprs.bind(expr), expr.position());
+    /** {@code row_to_json}, which takes only rows. */
+    Scalar row(Expr.FunctionCall call) {
+        if (call.arguments().size() != 1
+                || exprs.wholeRow(call.arguments().getFirst()).isEmpty()) {
+            List<Scalar> arguments = exprs.bind(call.arguments());
+            if (arguments.size() != 1
+                    || !RowFunctions.isRow(arguments.getFirst().type().kind())) {
+                throw FunctionBinder.undefined(call, arguments);
+            }
+            return json(arguments.getFirst(), call.position());
+        }
+        return conversion(call);
+    }
+
+    /** The name of a table stands for an object with its columns. */
+    Scalar json(Expr expr) {
+        List<Scalar> members = new ArrayList<>();
+        for (Scalar.Column column : exprs.wholeRow(expr)) {
+            members.add(new Scalar.Constant(column.name(), SqlType.STRING));
+            members.add(json(column, expr.position()));
+        }
+        return members.isEmpty()
+                ? json(exprs.bind(expr), expr.position())
+                : new Scalar.Call(JsonFunctions.BUILD_OBJECT, members);
     }
 
     /** A literal or placeholder without a type is text. */
-    Scalar json(Scalar value, int position) {
+    private Scalar json(Scalar value, int position) {
         Kind kind = value.type().kind();
         if (kind == JsonFunctions.JSONB.kind()) {
             return value;

@@ -226,6 +226,23 @@ final class Scope {
         return found < 0 ? Optional.empty() : Optional.of(column(found));
     }
 
+    /** The columns of the table that {@code name} means; none if a column has that name. */
+    List<Scalar.Column> wholeRow(Expr.ColumnName name) {
+        return name.qualifiers().isEmpty()
+                        && hasTable(List.of(name.column()))
+                        && own(name).isEmpty()
+                ? expand(new Query.Star(Optional.of(name.column()), name.position()))
+                : List.of();
+    }
+
+    /** The scope of one table with a further column, which {@code *} leaves out. */
+    Scope withHidden(String name, SqlType type) {
+        List<Entry> more = new ArrayList<>(entries);
+        more.add(
+                new Entry(entries.getFirst().path(), entries.getFirst().table(), name, type, true));
+        return new Scope(more, starred, frame);
+    }
+
     private boolean hasTable(List<String> table) {
         return entries.stream().anyMatch(e -> isOf(e, table));
     }

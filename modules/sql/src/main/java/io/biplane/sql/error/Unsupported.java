@@ -66,7 +66,9 @@ public enum Unsupported {
     DATABASE_OPTION(
             "%s in CREATE DATABASE",
             "Leave it out: databases use UTF8 and the C locale, and have no owner."),
-    INTERVAL_FIELD("a field after an interval", "Write the unit into the text: INTERVAL '1 day'."),
+    INTERVAL_FIELD(
+            "this field in an interval type", "Use INTERVAL, and date_trunc for its values."),
+    EXTENSION("the extension %s", "Leave it out: only uuid-ossp and pgcrypto are accepted."),
     CHANGE_IN_TRANSACTION(
             "%s in a transaction that has not created the table",
             "Run it outside a transaction, or SET autocommit_before_ddl = on."),

@@ -112,6 +112,15 @@ final class AstBuilder {
             }
             return Statement.Maintenance.ANALYZE;
         }
+        if (kind instanceof BiplaneSqlParser.CreateExtensionContext create) {
+            String name = Names.text(create.extension);
+            if (!List.of("uuid-ossp", "pgcrypto").contains(name)) {
+                throw Unsupported.EXTENSION
+                        .at(Names.position(create.extension), name)
+                        .toException();
+            }
+            return new Statement.CreateExtension(name);
+        }
         if (kind instanceof BiplaneSqlParser.ShowZonesContext show) {
             return ZoneBuilder.show(show);
         }

@@ -6,7 +6,6 @@ import io.biplane.sql.ast.Expr.TruthTest;
 import io.biplane.sql.ast.Expr.TypeName;
 import io.biplane.sql.ast.Expr.UnaryOperator;
 import io.biplane.sql.ast.Statement;
-import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
@@ -16,6 +15,7 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -150,45 +150,74 @@ final class ExprBuilder {
             }
             return new Expr.InList(operand, exprs(suffix.expr()), isNegated, position);
         }
+        if (suffix.likeAny() != null) {
+            return quantified(
+                    likeOperator(suffix.ILIKE() != null, isNegated),
+                    operand,
+                    suffix.likeAny().quantified(),
+                    position);
+        }
         return new Expr.Like(
                 operand, concat(suffix.concat(0)), suffix.ILIKE() != null, isNegated, position);
     }
 
     private Expr concat(BiplaneSqlParser.ConcatContext context) {
-        Expr left = sum(context.sum(0));
-        for (int i = 1; i < context.getChildCount(); i += 2) {
-            BiplaneSqlParser.OtherOperatorContext named =
-                    (BiplaneSqlParser.OtherOperatorContext) context.getChild(i);
+        Expr first = sum(context.sum(0));
+        return context.getChildCount() == 1
+                ? first
+                : chain(
+                        first,
+                        new ArrayDeque<>(context.children.subList(1, context.getChildCount())),
+                        0);
+    }
+
+    /** Takes operators and operands from {@code rest} while the operators have {@code rankMin}. */
+    private Expr chain(Expr first, ArrayDeque<ParseTree> rest, int rankMin) {
+        Expr left = first;
+        while (rest.peek() instanceof BiplaneSqlParser.OtherOperatorContext named
+                && rank(named) >= rankMin) {
+            rest.remove();
             Token token = named.operatorSymbol() == null
                     ? named.getStart()
                     : named.operatorSymbol().getStart();
             int position = Names.position(named);
-            if (token.getType() == BiplaneSqlLexer.LIKE_OPERATOR) {
-                left = like(left, token.getText(), context.getChild(i + 1), position);
+            // ~~ is LIKE, ~~* is ILIKE, and a leading ! negates them.
+            boolean isLike = token.getType() == BiplaneSqlLexer.LIKE_OPERATOR;
+            boolean isAnyCase = token.getText().endsWith("*");
+            boolean isNegated = token.getText().startsWith("!");
+            ParseTree operand = rest.remove();
+            if (operand instanceof BiplaneSqlParser.QuantifiedContext over) {
+                left = quantified(
+                        isLike ? likeOperator(isAnyCase, isNegated) : operator(token),
+                        left,
+                        over,
+                        position);
                 continue;
             }
-            left = context.getChild(i + 1) instanceof BiplaneSqlParser.QuantifiedContext over
-                    ? quantified(operator(token), left, over, position)
-                    : new Expr.Binary(
-                            operator(token),
-                            left,
-                            sum((BiplaneSqlParser.SumContext) context.getChild(i + 1)),
-                            position);
+            Expr right = chain(sum((BiplaneSqlParser.SumContext) operand), rest, rank(named) + 1);
+            left = isLike
+                    ? new Expr.Like(left, right, isAnyCase, isNegated, position)
+                    : new Expr.Binary(operator(token), left, right, position);
         }
         return left;
     }
 
-    /** {@code ~~} is LIKE, {@code ~~*} is ILIKE, and a leading {@code !} negates them. */
-    private Expr like(Expr operand, String symbol, ParseTree pattern, int position) {
-        if (!(pattern instanceof BiplaneSqlParser.SumContext sum)) {
-            throw SqlError.unsupported(
-                            symbol + " with ANY or ALL",
-                            "Join the patterns with OR or AND.",
-                            position)
-                    .toException();
-        }
-        return new Expr.Like(
-                operand, sum(sum), symbol.endsWith("*"), symbol.startsWith("!"), position);
+    /** A higher rank binds tighter. Source: CockroachDB docs, "Functions and Operators". */
+    private static int rank(BiplaneSqlParser.OtherOperatorContext operator) {
+        return switch (operator.getStart().getType()) {
+            case BiplaneSqlLexer.SHIFT_LEFT, BiplaneSqlLexer.SHIFT_RIGHT, BiplaneSqlLexer.OVERLAP ->
+                4;
+            case BiplaneSqlLexer.AMPERSAND -> 3;
+            case BiplaneSqlLexer.HASH_SIGN -> 2;
+            case BiplaneSqlLexer.PIPE -> 1;
+            default -> 0;
+        };
+    }
+
+    private static BinaryOperator likeOperator(boolean isAnyCase, boolean isNegated) {
+        return isAnyCase
+                ? isNegated ? BinaryOperator.NOT_ILIKE : BinaryOperator.ILIKE
+                : isNegated ? BinaryOperator.NOT_LIKE : BinaryOperator.LIKE;
     }
 
     private Expr sum(BiplaneSqlParser.SumContext context) {
@@ -219,17 +248,25 @@ final class ExprBuilder {
         }
         int position = Names.position(context);
         Expr operand = sign(context.sign());
-        UnaryOperator operator = context.MINUS() != null ? UnaryOperator.MINUS : UnaryOperator.PLUS;
+        UnaryOperator operator = context.complement() != null
+                ? UnaryOperator.COMPLEMENT
+                : context.MINUS() != null ? UnaryOperator.MINUS : UnaryOperator.PLUS;
         return new Expr.Unary(operator, operand, position);
     }
 
     private Expr cast(BiplaneSqlParser.CastExprContext context) {
         Expr operand = subscripted(context.subscripted());
-        List<TerminalNode> colons = context.DOUBLE_COLON();
-        List<BiplaneSqlParser.TypeNameContext> types = context.typeName();
-        for (int i = 0; i < types.size(); i++) {
-            int position = colons.get(i).getSymbol().getStartIndex() + 1;
-            operand = new Expr.Cast(operand, typeName(types.get(i)), position);
+        for (int i = 1; i < context.getChildCount(); i++) {
+            if (context.getChild(i) instanceof BiplaneSqlParser.AnnotationContext annotation) {
+                TypeName type = typeName(annotation.typeName());
+                // A cast of a string literal means the same, and gives stored text one form.
+                boolean isCast = operand instanceof Expr.StringLiteral
+                        && type.arguments().isEmpty();
+                operand = new Expr.Cast(operand, type, !isCast, Names.position(annotation));
+            } else if (context.getChild(i) instanceof BiplaneSqlParser.TypeNameContext type) {
+                Token colons = ((TerminalNode) context.getChild(i - 1)).getSymbol();
+                operand = new Expr.Cast(operand, typeName(type), colons.getStartIndex() + 1);
+            }
         }
         return operand;
     }
@@ -258,9 +295,10 @@ final class ExprBuilder {
             return functionCall(context);
         }
         if (context.intervalLiteral() != null) {
-            throw Unsupported.INTERVAL_FIELD
-                    .at(Names.position(context.intervalLiteral().intervalFields()))
-                    .toException();
+            return IntervalLiterals.build(context.intervalLiteral(), literals);
+        }
+        if (context.clockFunction() != null) {
+            return clock(context.clockFunction(), position);
         }
         if (context.caseExpr() != null) {
             return caseExpr(context.caseExpr(), position);
@@ -305,6 +343,19 @@ final class ExprBuilder {
                     : expr(context.expr(0));
         }
         return literals.literal(context, position);
+    }
+
+    private Expr clock(BiplaneSqlParser.ClockFunctionContext context, int position) {
+        if (context.CURRENT_TIME() != null) {
+            throw Unsupported.TYPE.at(position, "timetz").toException();
+        }
+        String type = context.LOCALTIME() != null ? "time" : "timestamp";
+        Expr call = new Expr.FunctionCall("local" + type, List.of(), false, false, position);
+        if (context.precision == null) {
+            return call;
+        }
+        List<Integer> digits = List.of(literals.smallNumber(context.precision));
+        return new Expr.Cast(call, new TypeName(type, digits, false, position), position);
     }
 
     private Expr functionCall(BiplaneSqlParser.PrimaryContext context) {
@@ -450,7 +501,13 @@ final class ExprBuilder {
             case BiplaneSqlLexer.AMPERSAND -> BinaryOperator.BIT_AND;
             case BiplaneSqlLexer.PIPE -> BinaryOperator.BIT_OR;
             case BiplaneSqlLexer.CARET -> BinaryOperator.POWER;
-            case BiplaneSqlLexer.JSON_OPERATOR ->
+            case BiplaneSqlLexer.JSON_OPERATOR,
+                    BiplaneSqlLexer.SHIFT_LEFT,
+                    BiplaneSqlLexer.SHIFT_RIGHT,
+                    BiplaneSqlLexer.HASH_SIGN,
+                    BiplaneSqlLexer.OVERLAP,
+                    BiplaneSqlLexer.CONTAINED_OR_EQUAL,
+                    BiplaneSqlLexer.CONTAINS_OR_EQUAL ->
                 Arrays.stream(BinaryOperator.values())
                         .filter(operator -> operator.symbol().equals(token.getText()))
                         .findFirst()

@@ -24,6 +24,8 @@ final class ExprUnparser {
             "current_role",
             "current_timestamp",
             "current_user",
+            "localtime",
+            "localtimestamp",
             "session_user");
 
     /** The rule {@code plainWord}, and {@code constraints}, which is a field of zones. */
@@ -84,6 +86,7 @@ final class ExprUnparser {
                 switch (unary.operator()) {
                     case NOT -> "(NOT " + unparse(unary.operand()) + ")";
                     case MINUS -> "(- " + unparse(unary.operand()) + ")";
+                    case COMPLEMENT -> "(~ " + unparse(unary.operand()) + ")";
                     case PLUS -> "(+ " + unparse(unary.operand()) + ")";
                 };
             case Expr.Binary binary ->
@@ -111,6 +114,12 @@ final class ExprUnparser {
                 "(" + unparse(subscript.array()) + ")[" + unparse(subscript.index()) + "]";
             case Expr.Field field ->
                 "(" + unparse(field.record()) + ")." + Unparser.name(field.name());
+            case Expr.Cast cast
+            when cast.isAnnotation() ->
+                (cast.operand() instanceof Expr.Collate
+                                ? "(" + unparse(cast.operand()) + ")"
+                                : unparse(cast.operand()))
+                        + ":::" + type(cast.type());
             case Expr.Cast cast ->
                 "CAST(" + unparse(cast.operand()) + " AS " + type(cast.type()) + ")";
             case Expr.Subquery subquery -> "(" + QueryUnparser.unparse(subquery.query()) + ")";

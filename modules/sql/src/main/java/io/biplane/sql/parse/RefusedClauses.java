@@ -43,12 +43,6 @@ final class RefusedClauses implements ParseTreeListener {
             // Tables
             // Schema changes
             // Expressions
-            case BiplaneSqlParser.RULE_annotation -> "a type annotation";
-            case BiplaneSqlParser.RULE_createExtension -> "CREATE EXTENSION";
-            case BiplaneSqlParser.RULE_likeAny -> "LIKE with ANY or ALL";
-            case BiplaneSqlParser.RULE_bitOperator -> "this operator";
-            case BiplaneSqlParser.RULE_complement -> "the prefix operator ~";
-            case BiplaneSqlParser.RULE_clockFunction -> "this date or time function";
             // Backups and roles
             case BiplaneSqlParser.RULE_backupDetail -> "this form of SHOW BACKUP";
             case BiplaneSqlParser.RULE_connectionTarget -> "a privilege on an external connection";

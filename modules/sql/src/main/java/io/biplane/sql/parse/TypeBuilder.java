@@ -25,9 +25,16 @@ final class TypeBuilder {
 
     TypeName scalarType(BiplaneSqlParser.ScalarTypeContext context, boolean isArray) {
         if (context.intervalFields() != null) {
-            throw Unsupported.INTERVAL_FIELD
-                    .at(Names.position(context.intervalFields()))
-                    .toException();
+            BiplaneSqlParser.IntervalFieldsContext fields = context.intervalFields();
+            // Only these fields change neither how text is read nor what is kept.
+            if (!IntervalLiterals.fields(fields).matches("((day|hour) to )?second")) {
+                throw Unsupported.INTERVAL_FIELD.at(Names.position(fields)).toException();
+            }
+            return new TypeName(
+                    "interval",
+                    IntervalLiterals.precision(fields, literals),
+                    isArray,
+                    Names.position(context));
         }
         List<Integer> arguments = new ArrayList<>();
         for (TerminalNode number : context.INTEGER()) {

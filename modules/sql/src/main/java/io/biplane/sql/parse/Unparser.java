@@ -233,6 +233,8 @@ public final class Unparser {
             case Statement.OnCursor cursor -> CursorSyntax.unparse(cursor);
             case Statement.PoolReset reset -> reset.text();
             case Statement.Maintenance maintenance -> maintenance.name();
+            case Statement.CreateExtension(String extension) ->
+                "CREATE EXTENSION " + name(extension);
             case Statement.Discard discard -> "DISCARD " + discard;
             case Statement.Explain explain -> {
                 String options = explain.options().stream()

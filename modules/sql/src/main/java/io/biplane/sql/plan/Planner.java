@@ -310,10 +310,10 @@ public final class Planner {
         }
         IndexPlanner indexes = new IndexPlanner(stored(table), this::counted);
         if (read.index().isPresent()) {
-            return indexes.forced(read.index().get(), conditions, required);
+            return indexes.forced(read.index().get(), PaddedKeys.added(conditions), required);
         }
         return rules.contains(RewriteRule.KEY_SPANS)
-                ? indexes.plan(conditions, required)
+                ? indexes.plan(PaddedKeys.added(conditions), required)
                 : indexes.fullScan(conditions);
     }
 

@@ -19,6 +19,7 @@ import java.util.StringJoiner;
 public final class ArrayFunctions {
     /** All names, in order, for documentation. */
     public static final List<String> NAMES = List.of(
+            "array_append",
             "array_length",
             "array_lower",
             "array_position",
@@ -76,6 +77,11 @@ public final class ArrayFunctions {
                 isNumbered
                         ? Optional.of(Function.strict(name, kinds, SqlType.INT8, a -> bound(a, 1)))
                         : Optional.empty();
+            case "array_append" ->
+                arguments.size() == 2
+                        ? Optional.of(Function.lenient(
+                                name, kinds, arguments.get(0).base(), ArrayFunctions::appended))
+                        : Optional.empty();
             case "array_position" -> position(kinds);
             case "array_remove" ->
                 arguments.size() == 2
@@ -125,6 +131,13 @@ public final class ArrayFunctions {
 
     private static List<Object> elements(Object[] arguments) {
         return ((SqlArray) arguments[0]).elements();
+    }
+
+    private static Object appended(Object[] arguments) {
+        List<Object> all =
+                new ArrayList<>(arguments[0] == Null.NULL ? List.of() : elements(arguments));
+        all.add(arguments[1]);
+        return new SqlArray(all);
     }
 
     /** Arrays have one dimension; an empty one has none. */

@@ -39,6 +39,7 @@ public final class Builtins {
         bytes();
         Stream.of(
                         TextFunctions.all(),
+                        BytesFunctions.all(),
                         TimeFunctions.all(),
                         JsonFunctions.all(),
                         KeyFunctions.all(),
@@ -109,6 +110,9 @@ public final class Builtins {
         BY_NAME.put("format", List.of(new Overload(one, true, format)));
         Function concat = Function.lenient("concat", one, SqlType.STRING, Builtins::concat);
         BY_NAME.put("concat", List.of(new Overload(one, true, concat)));
+        Function separated =
+                Function.lenient("concat_ws", one, SqlType.STRING, TextFunctions::separated);
+        BY_NAME.put("concat_ws", List.of(new Overload(one, true, separated)));
     }
 
     /** Functions that take parts out of a text, or fill it up. */
@@ -177,6 +181,17 @@ public final class Builtins {
         add("floor", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.FLOOR));
         add("ceil", SqlType.FLOAT8, real, a -> Math.ceil((Double) a[0]));
         add("ceil", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.CEILING));
+        add(
+                "trunc",
+                SqlType.FLOAT8,
+                real,
+                a -> (Double) a[0] < 0 ? Math.ceil((Double) a[0]) : Math.floor((Double) a[0]));
+        add("trunc", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.DOWN));
+        add(
+                "trunc",
+                SqlType.DECIMAL,
+                List.of(Kind.DECIMAL, Kind.INT8),
+                a -> round(a[0], (Long) a[1], RoundingMode.DOWN));
         add("round", SqlType.FLOAT8, real, a -> Math.rint((Double) a[0]));
         add("round", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.HALF_UP));
         add(

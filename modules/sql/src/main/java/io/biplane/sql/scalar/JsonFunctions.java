@@ -2,6 +2,7 @@ package io.biplane.sql.scalar;
 
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.json.JsonOperators;
 import io.biplane.sql.types.json.JsonValues;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextStyle;
@@ -41,12 +42,24 @@ public final class JsonFunctions {
     /** Those with fixed parameters. */
     static List<Function> all() {
         List<Kind> one = List.of(JSONB.kind());
+        List<Kind> set = List.of(
+                JSONB.kind(), Types.arrayOf(Kind.STRING).orElseThrow(), JSONB.kind(), Kind.BOOL);
         List<Function> all = new ArrayList<>();
         for (String type : List.of("json", "jsonb")) {
             all.add(Function.strict(
                     type + "_typeof", one, SqlType.STRING, a -> JsonValues.typeOf(a[0])));
             all.add(Function.strict(
                     type + "_array_length", one, SqlType.INT8, a -> JsonValues.length(a[0])));
+            all.add(Function.strict(
+                    type + "_set",
+                    set.subList(0, 3),
+                    JSONB,
+                    a -> JsonOperators.set(a[0], a[1], a[2], true)));
+            all.add(Function.strict(
+                    type + "_set",
+                    set,
+                    JSONB,
+                    a -> JsonOperators.set(a[0], a[1], a[2], (Boolean) a[3])));
         }
         return all;
     }

@@ -79,6 +79,11 @@ public interface SessionInfo {
     /** The stream that {@code random()} and {@code gen_random_uuid()} draw from. */
     SimRandom random();
 
+    /** The server's clock as a TIMESTAMPTZ; {@code otherwise} away from a session. */
+    default long clockMicros(long otherwise) {
+        return otherwise;
+    }
+
     /** Makes the statement wait so much longer once it has computed its rows. */
     void sleep(long nanos);
 

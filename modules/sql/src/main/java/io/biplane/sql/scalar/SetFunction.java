@@ -7,6 +7,8 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.RecordValue;
 import io.biplane.sql.types.array.SqlArray;
+import io.biplane.sql.types.array.VectorKind;
+import io.biplane.sql.types.json.JsonOperators;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
@@ -40,6 +42,7 @@ public record SetFunction(
     }
 
     public static final String UNNEST = "unnest";
+    private static final String SUBSCRIPTS = "generate_subscripts";
     /** What drivers take the columns of keys apart with. */
     private static final String EXPAND = "information_schema._pg_expandarray";
 
@@ -57,6 +60,10 @@ public record SetFunction(
                 List.of(
                         new SetFunction(series, two, one, a -> series(a[0], a[1], 1L)),
                         new SetFunction(series, three, one, a -> series(a[0], a[1], a[2]))));
+        for (String type : List.of("json", "jsonb")) {
+            jsonElements(type + "_array_elements", JsonFunctions.JSONB);
+            jsonElements(type + "_array_elements_text", SqlType.STRING);
+        }
         KEYWORD_CATEGORIES.put("U", "unreserved");
         KEYWORD_CATEGORIES.put("C", "unreserved (cannot be function or type name)");
         KEYWORD_CATEGORIES.put("T", "reserved (can be function or type name)");
@@ -119,7 +126,7 @@ public record SetFunction(
 
     /** Whether {@link #ofArray} knows the function. */
     public static boolean isOfArray(String name) {
-        return name.equals(UNNEST) || name.equals(EXPAND);
+        return name.equals(UNNEST) || name.equals(EXPAND) || name.equals(SUBSCRIPTS);
     }
 
     /** The function that takes apart {@code arrays}; empty if it has no such signature. */
@@ -127,7 +134,51 @@ public record SetFunction(
         if (name.equals(UNNEST)) {
             return unnest(arrays);
         }
+        if (name.equals(SUBSCRIPTS)) {
+            return subscripts(arrays);
+        }
         return arrays.size() == 1 ? expand(arrays.get(0)) : Optional.empty();
+    }
+
+    /** Of an array, and optionally its dimension and whether to count down. */
+    private static Optional<SetFunction> subscripts(List<SqlType> types) {
+        List<Kind> kinds = types.stream().map(type -> type.kind().general()).toList();
+        if (kinds.isEmpty()
+                || kinds.size() > 3
+                || kinds.getFirst().element().isEmpty()
+                || !kinds.subList(1, kinds.size())
+                        .equals(List.of(Kind.INT8, Kind.BOOL).subList(0, kinds.size() - 1))) {
+            return Optional.empty();
+        }
+        // Vectors count from 0.
+        long first = types.getFirst().kind() instanceof VectorKind ? 0 : 1;
+        return Optional.of(new SetFunction(
+                SUBSCRIPTS,
+                types.stream().map(SqlType::base).toList(),
+                List.of(SqlType.INT8),
+                a -> {
+                    long last = first
+                            - 1
+                            + (a.length > 1 && (Long) a[1] != 1
+                                    ? 0
+                                    : ((SqlArray) a[0]).elements().size());
+                    return a.length > 2 && (Boolean) a[2]
+                            ? series(last, first, -1L)
+                            : series(first, last, 1L);
+                }));
+    }
+
+    private static void jsonElements(String name, SqlType type) {
+        BY_NAME.put(
+                name,
+                List.of(new SetFunction(
+                        name,
+                        List.of(JsonFunctions.JSONB),
+                        List.of(type),
+                        List.of("value"),
+                        a -> JsonOperators.elementsOf(a[0], type.equals(SqlType.STRING))
+                                .map(element -> new Object[] {element})
+                                .iterator())));
     }
 
     /** Each element, a number, with its place. Source: PostgreSQL's {@code information_schema}. */
@@ -201,7 +252,7 @@ public record SetFunction(
     /** All names, in order, for documentation. */
     public static List<String> allNames() {
         List<String> names = new ArrayList<>(BY_NAME.keySet());
-        names.add(UNNEST);
+        names.addAll(List.of(SUBSCRIPTS, UNNEST));
         return names;
     }
 

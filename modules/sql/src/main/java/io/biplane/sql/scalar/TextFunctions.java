@@ -7,29 +7,28 @@ import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.types.Bytes;
 import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.array.SqlArray;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.function.LongConsumer;
 
-/**
- * {@code split_part}, {@code md5} and {@code regexp_replace}. Source: PostgreSQL 15 manual §9.4.
- */
+/** Functions that split, join and rewrite text. Source: PostgreSQL 15 manual §9.4. */
 @NullMarked
 final class TextFunctions {
     private TextFunctions() {}
 
     static List<Function> all() {
         Kind text = Kind.STRING;
+        SqlType texts = SqlType.of(Types.arrayOf(text).orElseThrow());
         RegularExpression.LastPattern last = new RegularExpression.LastPattern();
         Function.Metered replace = (a, steps) -> replace(
                 last,
@@ -43,8 +42,13 @@ final class TextFunctions {
                         "split_part",
                         List.of(text, text, Kind.INT8),
                         a -> part((String) a[0], (String) a[1], (Long) a[2])),
-                of("md5", List.of(text), a -> md5(text.toBinary(a[0]))),
-                of("md5", List.of(Kind.BYTES), a -> md5(((Bytes) a[0]).array())),
+                Function.lenient(
+                        "string_to_array", List.of(text, text), texts, TextFunctions::toArray),
+                Function.lenient(
+                        "string_to_array",
+                        List.of(text, text, text),
+                        texts,
+                        TextFunctions::toArray),
                 of("regexp_replace", List.of(text, text, text), replace),
                 of("regexp_replace", List.of(text, text, text, text), replace));
     }
@@ -59,6 +63,12 @@ final class TextFunctions {
             throw new SqlException(
                     SqlState.INVALID_PARAMETER_VALUE, "field position must not be zero");
         }
+        List<String> parts = split(text, delimiter);
+        long index = number > 0 ? number - 1 : parts.size() + number;
+        return index >= 0 && index < parts.size() ? parts.get((int) index) : "";
+    }
+
+    private static List<String> split(String text, String delimiter) {
         int[] points = text.codePoints().toArray();
         int[] sought = delimiter.codePoints().toArray();
         TextSearch search = new TextSearch(sought);
@@ -71,16 +81,35 @@ final class TextFunctions {
             at = search.find(points, from, points.length);
         }
         parts.add(new String(points, from, points.length - from));
-        long index = number > 0 ? number - 1 : parts.size() + number;
-        return index >= 0 && index < parts.size() ? parts.get((int) index) : "";
+        return parts;
     }
 
-    private static String md5(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(bytes));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new SqlException(SqlState.INTERNAL_ERROR, "this JVM has no MD5");
+    /** A NULL delimiter splits into characters. Parts that equal a third argument become NULL. */
+    private static Object toArray(Object[] arguments) {
+        if (!(arguments[0] instanceof String text)) {
+            return Null.NULL;
         }
+        List<String> parts = arguments[1] instanceof String delimiter && !text.isEmpty()
+                ? split(text, delimiter)
+                : text.codePoints().mapToObj(Character::toString).toList();
+        return new SqlArray(parts.stream()
+                .<Object>map(part ->
+                        arguments.length > 2 && part.equals(arguments[2]) ? Null.NULL : part)
+                .toList());
+    }
+
+    /** {@code concat_ws}, which leaves NULLs out. */
+    static Object separated(Object[] arguments) {
+        if (!(arguments[0] instanceof String separator)) {
+            return Null.NULL;
+        }
+        StringJoiner joined = new StringJoiner(separator);
+        for (int i = 1; i < arguments.length; i++) {
+            if (arguments[i] instanceof String text) {
+                DataErrors.checkLength(joined.add(text).length());
+            }
+        }
+        return joined.toString();
     }
 
     private static String replace(

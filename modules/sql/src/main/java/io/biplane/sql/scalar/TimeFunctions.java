@@ -17,6 +17,8 @@ import io.biplane.sql.types.time.Truncation;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -33,6 +35,11 @@ final class TimeFunctions {
     private static final Kind INTERVAL = Types.named("interval").orElseThrow();
     private static final Kind DATE = Types.named("date").orElseThrow();
     private static final Kind TIME = Types.named("time").orElseThrow();
+
+    /** From 4714 BC, as in PostgreSQL, to where microseconds since 1970 fill 64 bits. */
+    private static final long UNIX_SECONDS_MIN = -210_866_803_200L;
+
+    private static final long UNIX_SECONDS_MAX = Long.MAX_VALUE / 1_000_000;
 
     /** A body that is told the zone in which its timestamps are looked at. */
     private interface InZone {
@@ -94,6 +101,11 @@ final class TimeFunctions {
 
     private void others() {
         add(
+                "to_timestamp",
+                Kind.TIMESTAMPTZ,
+                List.of(Kind.FLOAT8),
+                (a, zone) -> ofUnixSeconds((Double) a[0]));
+        add(
                 "date_trunc",
                 INTERVAL,
                 List.of(Kind.STRING, INTERVAL),
@@ -124,6 +136,20 @@ final class TimeFunctions {
                         ? plain.inSession((a, session) ->
                                 body.apply(a, session.style().settings().zone()))
                         : plain);
+    }
+
+    private static long ofUnixSeconds(double seconds) {
+        if (Double.isInfinite(seconds)) {
+            return seconds > 0 ? Long.MAX_VALUE : Long.MIN_VALUE;
+        }
+        if (Double.isNaN(seconds) || seconds < UNIX_SECONDS_MIN || seconds > UNIX_SECONDS_MAX) {
+            throw new SqlException(SqlState.DATETIME_OVERFLOW, "timestamp out of range");
+        }
+        return new BigDecimal(seconds)
+                        .movePointRight(6)
+                        .setScale(0, RoundingMode.HALF_EVEN)
+                        .longValue()
+                - TimestampText.EPOCH_MICROS;
     }
 
     private static TimeField field(Object[] arguments) {

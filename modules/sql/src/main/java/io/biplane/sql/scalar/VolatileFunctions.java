@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.List;
 import java.util.UUID;
 
-/** The functions that draw from the server's random stream, and {@code pg_sleep}. */
+/** The functions that draw from the server's random stream or use its clock. */
 @NullMarked
 final class VolatileFunctions {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -28,6 +28,17 @@ final class VolatileFunctions {
                         List.of(),
                         SqlType.UUID,
                         (a, session) -> uuid(session.random())),
+                of(
+                        "uuid_generate_v4",
+                        List.of(),
+                        SqlType.UUID,
+                        (a, session) -> uuid(session.random())),
+                // The binder passes the transaction's time, which a backfill falls back on.
+                of(
+                        "clock_timestamp",
+                        List.of(Kind.TIMESTAMPTZ),
+                        SqlType.TIMESTAMPTZ,
+                        (a, session) -> session.clockMicros((Long) a[0])),
                 of("pg_sleep", List.of(Kind.FLOAT8), SqlType.STRING, (a, session) -> {
                     session.sleep(Math.max(0, Math.round((Double) a[0] * NANOS_PER_SECOND)));
                     return "";

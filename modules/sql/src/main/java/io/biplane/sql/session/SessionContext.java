@@ -278,9 +278,13 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
 
     @Override
     public String version() {
-        // Drivers look for PostgreSQL's name and number first, migration tools for CockroachDB's.
-        return "PostgreSQL " + variables.value("server_version") + ", as CockroachDB " + release()
-                + " speaks it; served by Biplane";
+        // Hibernate and Flyway choose their dialect by the first word.
+        return "CockroachDB CCL " + release() + " (simulated by Biplane)";
+    }
+
+    @Override
+    public long clockMicros(long otherwise) {
+        return nowMicros() - TimestampText.EPOCH_MICROS;
     }
 
     @Override

@@ -541,6 +541,8 @@ public final class SqlSession {
                 }
                 yield Promise.ready(StatementResult.done(reset.tag(), work));
             }
+            case Statement.CreateExtension _ ->
+                Promise.ready(StatementResult.done("CREATE EXTENSION", work));
             case Statement.Maintenance maintenance -> {
                 notices.add(Notice.needless(maintenance.name()));
                 yield Promise.ready(StatementResult.done(maintenance.name(), work));

@@ -3,6 +3,7 @@ package io.biplane.sql.types;
 import io.biplane.sql.error.DataErrors;
 
 import java.util.Arrays;
+import java.util.Locale;
 
 /** An immutable byte string: the Java value of BYTES. Ordered by unsigned bytes. */
 public final class Bytes implements Comparable<Bytes>, Datums.Sized {
@@ -32,6 +33,22 @@ public final class Bytes implements Comparable<Bytes>, Datums.Sized {
             bytes[i] = (byte) Integer.parseInt(digits.substring(2 * i, 2 * i + 2), 16);
         }
         return wrap(bytes);
+    }
+
+    /** In the format {@code escape}. Source: {@code byteaout}. */
+    public String escaped() {
+        StringBuilder text = new StringBuilder();
+        for (byte one : value) {
+            int code = one & 0xFF;
+            if (code == '\\') {
+                text.append("\\\\");
+            } else if (code < ' ' || code > '~') {
+                text.append(String.format(Locale.ROOT, "\\%03o", code));
+            } else {
+                text.append((char) code);
+            }
+        }
+        return text.toString();
     }
 
     /** The bytes themselves, not to be changed. */

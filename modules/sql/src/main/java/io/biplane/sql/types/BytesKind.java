@@ -7,7 +7,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 
 /** BYTES. */
 final class BytesKind extends Kind {
@@ -65,23 +64,7 @@ final class BytesKind extends Kind {
 
     @Override
     public String format(Object value, TextStyle style) {
-        return style.settings().isByteaEscaped() ? escaped((Bytes) value) : format(value);
-    }
-
-    /** The inverse of {@link #unescaped}. Source: {@code byteaout}. */
-    private static String escaped(Bytes value) {
-        StringBuilder text = new StringBuilder();
-        for (byte one : value.array()) {
-            int code = one & 0xFF;
-            if (code == '\\') {
-                text.append("\\\\");
-            } else if (code < ' ' || code > '~') {
-                text.append(String.format(Locale.ROOT, "\\%03o", code));
-            } else {
-                text.append((char) code);
-            }
-        }
-        return text.toString();
+        return style.settings().isByteaEscaped() ? ((Bytes) value).escaped() : format(value);
     }
 
     @Override

@@ -111,6 +111,10 @@ final class IntegerKind extends Kind.OfLong {
                 infix("%", (a, b) -> (Long) a % nonZero((Long) b)),
                 infix("&", (a, b) -> (Long) a & (Long) b),
                 infix("|", (a, b) -> (Long) a | (Long) b),
+                infix("#", (a, b) -> (Long) a ^ (Long) b),
+                infix("<<", (a, b) -> (Long) a << shift((Long) b)),
+                infix(">>", (a, b) -> (Long) a >> shift((Long) b)),
+                OperatorSignature.prefix("~", INT8, INT8, (a, b) -> ~(Long) a),
                 OperatorSignature.infix(
                         "/",
                         INT8,
@@ -133,6 +137,13 @@ final class IntegerKind extends Kind.OfLong {
             throw DataErrors.outOfRange("integer");
         }
         return left / right;
+    }
+
+    private static int shift(long bits) {
+        if (bits < 0 || bits >= Long.SIZE) {
+            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "shift argument out of range");
+        }
+        return (int) bits;
     }
 
     private static long nonZero(long divisor) {

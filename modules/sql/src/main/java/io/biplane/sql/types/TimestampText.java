@@ -49,9 +49,9 @@ public final class TimestampText {
 
     private static long parse(String text, Optional<ZoneId> zone) {
         boolean isZoned = zone.isPresent();
-        OptionalLong infinite = infinity(text);
-        if (infinite.isPresent()) {
-            return infinite.getAsLong();
+        OptionalLong special = special(text);
+        if (special.isPresent()) {
+            return special.getAsLong();
         }
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
@@ -81,9 +81,12 @@ public final class TimestampText {
         }
     }
 
-    /** The infinite timestamp that {@code text} writes, if it writes one. */
-    public static OptionalLong infinity(String text) {
+    /** The timestamp that {@code text} names by a word, if it does. */
+    public static OptionalLong special(String text) {
         String word = text.strip();
+        if (word.equalsIgnoreCase("epoch")) {
+            return OptionalLong.of(-EPOCH_MICROS);
+        }
         if (word.equalsIgnoreCase("infinity")) {
             return OptionalLong.of(Long.MAX_VALUE);
         }

@@ -7,7 +7,9 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Function;
+import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
+import io.biplane.sql.scalar.RegularExpression;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.scalar.SessionFunctions;
@@ -158,6 +160,9 @@ public final class Coercion {
                     Operators.comparison(operator, kind),
                     List.of(as(left, kind, places.left()), as(right, kind, places.right()))));
         }
+        if (operator.isLike() || operator.isMatch()) {
+            return match(operator, left, right, position);
+        }
         if (!parameters.isOfStoredText()) {
             MixedNumbers.check(operator.symbol(), left, right, position);
         }
@@ -175,6 +180,34 @@ public final class Coercion {
                 List.of(
                         as(left, found.left().orElseThrow(), places.left()),
                         as(right, found.right(), places.right()))));
+    }
+
+    private Scalar match(BinaryOperator operator, Scalar text, Scalar pattern, int position) {
+        List<Scalar> sides = new ArrayList<>(2);
+        for (Scalar side : List.of(text, pattern)) {
+            sides.add(implicit(side, SqlType.STRING, position)
+                    .orElseThrow(() -> undefined(
+                            operator, text.type().kind(), pattern.type().kind(), position)));
+        }
+        Function function = operator.isLike()
+                ? LikePattern.function(operator.symbol().endsWith("ILIKE"))
+                : RegularExpression.function(operator);
+        Scalar test = new Scalar.Call(function, sides);
+        return operator.symbol().startsWith("NOT")
+                ? new Scalar.Call(Operators.NOT, List.of(test))
+                : test;
+    }
+
+    /** {@code ~ operand}; 42883 if it is no integer. */
+    public Scalar complement(Scalar operand, int position) {
+        Scalar number = implicit(operand, SqlType.INT8, position)
+                .orElseThrow(() -> new SqlException(
+                        SqlState.UNDEFINED_FUNCTION,
+                        "unsupported unary operator on type "
+                                + operand.type().kind().sqlName(),
+                        position));
+        return new Scalar.Call(
+                Operators.of(Types.prefix("~", Kind.INT8).orElseThrow()), List.of(number));
     }
 
     /** The call computed now if its arguments are constants, with the settings of the session. */

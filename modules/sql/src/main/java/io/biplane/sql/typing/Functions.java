@@ -36,11 +36,13 @@ public final class Functions {
 
     static {
         for (BinaryOperator operator : BinaryOperator.values()) {
-            if (operator.isComparison()) {
-                String symbol = operator.symbol();
-                FAMILIES.put(symbol, each(kind -> Operators.comparison(operator, kind)));
+            String symbol = operator.symbol();
+            if (operator.isComparison() || operator.isMatch() || operator.isLike()) {
                 FAMILIES.put(symbol + " ANY", kinds -> quantified(operator, false, kinds));
                 FAMILIES.put(symbol + " ALL", kinds -> quantified(operator, true, kinds));
+            }
+            if (operator.isComparison()) {
+                FAMILIES.put(symbol, each(kind -> Operators.comparison(operator, kind)));
             } else if (operator.isMatch()) {
                 Function match = RegularExpression.function(operator);
                 FAMILIES.put(operator.symbol(), kinds -> Optional.of(match));

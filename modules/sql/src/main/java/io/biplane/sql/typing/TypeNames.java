@@ -20,7 +20,6 @@ public final class TypeNames {
             "geometry",
             "tsquery",
             "tsvector",
-            "inet",
             "serial",
             "serial2",
             "serial4",

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Arrays of one kind, numbered from 1. */
 public final class ArrayKind extends ElementsKind {
@@ -202,11 +204,24 @@ public final class ArrayKind extends ElementsKind {
     @Override
     public List<OperatorSignature> operators() {
         return List.of(
+                OperatorSignature.infix(
+                        "&&", this, this, BOOL, (a, b) -> elements(b).stream().anyMatch(within(a))),
+                OperatorSignature.infix(
+                        "@>", this, this, BOOL, (a, b) -> elements(b).stream().allMatch(within(a))),
+                OperatorSignature.infix(
+                        "<@", this, this, BOOL, (a, b) -> elements(a).stream().allMatch(within(b))),
                 OperatorSignature.lenient("||", this, this, this, ArrayKind::concatenated),
                 OperatorSignature.lenient(
                         "||", this, kind, this, (a, b) -> joined(elements(a), List.of(b))),
                 OperatorSignature.lenient(
                         "||", kind, this, this, (a, b) -> joined(List.of(a), elements(b))));
+    }
+
+    /** Whether a value equals an element of {@code array}; NULL equals none. */
+    private Predicate<Object> within(Object array) {
+        TreeSet<Object> known = new TreeSet<>(kind::compare);
+        elements(array).stream().filter(value -> value != Null.NULL).forEach(known::add);
+        return value -> value != Null.NULL && known.contains(value);
     }
 
     /** NULL adds nothing to an array, but is an element like others. Source: {@code array_cat}. */

@@ -90,6 +90,63 @@ public final class JsonOperators {
         return found;
     }
 
+    /** {@code jsonb_array_elements}, or its variant that returns texts. */
+    public static Stream<Object> elementsOf(Object json, boolean isText) {
+        if (!(json instanceof Json.Array(List<Json> elements))) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, "cannot be called on a non-array");
+        }
+        return elements.stream().map(element -> isText ? text(element) : element);
+    }
+
+    /** {@code jsonb_set}: only the last step of the path is created. */
+    public static Object set(Object json, Object path, Object value, boolean creates) {
+        List<Object> steps = ((SqlArray) path).elements();
+        if (isScalar((Json) json)) {
+            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "cannot set path in scalar");
+        }
+        if (steps.contains(Null.NULL)) {
+            throw new SqlException(
+                    SqlState.NULL_VALUE_NOT_ALLOWED,
+                    "path element at position " + (steps.indexOf(Null.NULL) + 1) + " is null");
+        }
+        return steps.isEmpty()
+                ? json
+                : JsonValues.checked(replaced((Json) json, steps, (Json) value, creates));
+    }
+
+    private static Json replaced(Json json, List<Object> steps, Json value, boolean creates) {
+        if (steps.isEmpty() || isScalar(json)) {
+            return steps.isEmpty() ? value : json;
+        }
+        String step = (String) steps.getFirst();
+        List<Object> rest = steps.subList(1, steps.size());
+        boolean adds = creates && rest.isEmpty();
+        if (json instanceof Json.Members object) {
+            TreeMap<String, Json> members = new TreeMap<>(object.members());
+            members.compute(
+                    step,
+                    (_, old) -> old != null
+                            ? replaced(old, rest, value, creates)
+                            : adds ? value : null);
+            return new Json.Members(members);
+        }
+        if (!INDEX.matcher(step).matches()) {
+            throw new SqlException(
+                    SqlState.INVALID_TEXT_REPRESENTATION,
+                    "path element is not an integer: \"" + step + "\"");
+        }
+        List<Json> elements = new ArrayList<>(elements(json));
+        long number = Long.parseLong(step.strip());
+        int index = index(number, elements);
+        if (index >= 0) {
+            elements.set(index, replaced(elements.get(index), rest, value, creates));
+        } else if (adds) {
+            elements.add(number < 0 ? 0 : elements.size(), value);
+        }
+        return new Json.Array(elements);
+    }
+
     private static Object text(Object json) {
         if (json == Null.NULL || json == Json.Absent.NULL) {
             return Null.NULL;

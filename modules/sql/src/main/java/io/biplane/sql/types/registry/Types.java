@@ -3,6 +3,7 @@ package io.biplane.sql.types.registry;
 import io.biplane.sql.types.AggregateSignature;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Conversion.Context;
+import io.biplane.sql.types.InetKind;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Kind.Category;
 import io.biplane.sql.types.OperatorSignature;
@@ -59,6 +60,7 @@ public final class Types {
             TimeKind.TIME,
             IntervalKind.INTERVAL,
             JsonbKind.JSONB,
+            InetKind.INET,
             CharKind.CHAR,
             NameKind.NAME,
             InternalCharKind.INTERNAL_CHAR,

@@ -37,9 +37,9 @@ public final class DateKind extends Kind.OfLong {
 
     @Override
     public Object parse(String text) {
-        OptionalLong infinite = TimestampText.infinity(text);
-        if (infinite.isPresent()) {
-            return fromTimestamp(infinite.getAsLong());
+        OptionalLong special = TimestampText.special(text);
+        if (special.isPresent()) {
+            return fromTimestamp(special.getAsLong());
         }
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {

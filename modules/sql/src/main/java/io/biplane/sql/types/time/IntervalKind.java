@@ -3,12 +3,14 @@ package io.biplane.sql.types.time;
 import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.types.AggregateSignature;
 import io.biplane.sql.types.AggregateSignature.Accumulator;
+import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.KeyWriter;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
+import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.types.style.TextStyle;
 
@@ -20,6 +22,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** INTERVAL. */
 public final class IntervalKind extends Kind {
@@ -120,6 +123,63 @@ public final class IntervalKind extends Kind {
     @Override
     public Object readValue(KeyReader reader) {
         return new Interval((int) reader.varint(), (int) reader.varint(), reader.varint());
+    }
+
+    /** Width and precision are as those of a timestamp. */
+    @Override
+    public Optional<SqlType> withModifiers(List<Integer> modifiers) {
+        return TIMESTAMP.withModifiers(modifiers).map(type -> new SqlType(this, type.width(), 0));
+    }
+
+    /** {@code atttypmod} has all fields in its upper half, and the precision in its lower. */
+    @Override
+    public int modifier(int width, int scale) {
+        return (Short.MAX_VALUE << Short.SIZE) + TIMESTAMP.modifier(width, scale);
+    }
+
+    @Override
+    public String standardName(int modifier) {
+        return modifier < 0 ? standardName() : standardName() + "(" + (short) modifier + ")";
+    }
+
+    @Override
+    public String describe(int width, int scale) {
+        return width == 0 ? name() : name() + "(" + (width - 1) + ")";
+    }
+
+    @Override
+    public Object fit(Object value, SqlType type, boolean isAssignment) {
+        Interval whole = (Interval) value;
+        return new Interval(whole.months(), whole.days(), (Long)
+                TIMESTAMP.fit(whole.micros(), type, isAssignment));
+    }
+
+    /** Numbers count seconds. Source: CockroachDB docs, INT and INTERVAL. */
+    @Override
+    public List<Conversion> conversions() {
+        List<Conversion> all = new ArrayList<>();
+        for (Kind number : List.of(INT2, INT4, INT8, FLOAT4, FLOAT8, DECIMAL)) {
+            all.add(new Conversion(
+                    number,
+                    this,
+                    Conversion.Context.EXPLICIT,
+                    value -> checked((a, b) -> ofSeconds(a)).apply(value, value)));
+            all.add(new Conversion(this, number, Conversion.Context.EXPLICIT, value -> {
+                BigDecimal seconds = (BigDecimal)
+                        Extraction.of(TimeField.named("epoch"), this, value, ZoneOffset.UTC);
+                return number.general() == INT8
+                        ? (Object) seconds.longValue()
+                        : number.parse(seconds.toPlainString());
+            }));
+        }
+        return all;
+    }
+
+    private static Interval ofSeconds(Object number) {
+        BigDecimal seconds = number instanceof Long whole
+                ? BigDecimal.valueOf(whole)
+                : number instanceof BigDecimal exact ? exact : decimal(number);
+        return new Interval(0, 0, Clock.SECOND_MICROS).times(seconds);
     }
 
     @Override
