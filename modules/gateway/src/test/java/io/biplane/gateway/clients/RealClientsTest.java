@@ -128,6 +128,28 @@ class RealClientsTest {
         }
     }
 
+    @Test
+    void pgjdbc_reads_when_a_row_was_written() throws SQLException {
+        String url = createDatabase("mvcc");
+        run(url, "CREATE TABLE log (id INT PRIMARY KEY, n INT, INDEX (n))");
+        run(url, "INSERT INTO log VALUES (1, 0), (2, 0), (3, 0)");
+        String between = run(url, "SELECT cluster_logical_timestamp()").getFirst();
+        run(url, "UPDATE log SET n = 1 WHERE id = 2");
+
+        assertThat(run(
+                        url,
+                        "SELECT id FROM log WHERE n = 1 AND crdb_internal_mvcc_timestamp > "
+                                + between))
+                .containsExactly("2");
+        run(url, "UPDATE log SET n = 5 WHERE crdb_internal_mvcc_timestamp > " + between);
+        run(url, "DELETE FROM log WHERE id > 1 AND crdb_internal_mvcc_timestamp < " + between);
+        assertThat(
+                        run(
+                                url,
+                                "SELECT id || ':' || n FROM log ORDER BY crdb_internal_mvcc_timestamp DESC"))
+                .containsExactly("2:5", "1:0");
+    }
+
     private static List<String> column(ResultSet rows, String name) throws SQLException {
         List<String> values = new ArrayList<>();
         while (rows.next()) {

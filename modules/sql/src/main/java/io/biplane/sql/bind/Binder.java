@@ -11,6 +11,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.pgcatalog.CatalogTables;
+import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
@@ -79,7 +80,19 @@ public final class Binder {
             SearchPath path,
             Parameters parameters) {
         BindingContext context = BindingContext.of(catalog, path, parameters);
-        BoundStatement bound = bind(statement, context);
+        BoundStatement bound;
+        try {
+            bound = bind(statement, context);
+        } catch (SqlException failure) {
+            if (failure.error().state() != SqlState.UNDEFINED_COLUMN
+                    || !failure.error().message().contains(Rel.WriteTimes.COLUMN)) {
+                throw failure;
+            }
+            // Only a statement that names this column pays for it.
+            context = BindingContext.of(catalog, path, parameters);
+            context.addWriteTimes();
+            bound = bind(statement, context);
+        }
         return new Result(
                 bound,
                 tables(context, parameters.need()),

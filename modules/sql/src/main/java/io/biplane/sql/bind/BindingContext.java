@@ -52,6 +52,7 @@ final class BindingContext {
         private final Parameters parameters;
         private final List<TableDescriptor> tables = new ArrayList<>();
         private int lastId;
+        private boolean hasWriteTimes;
 
         Shared(CatalogSnapshot catalog, SearchPath path, Parameters parameters) {
             this.path = path;
@@ -78,6 +79,17 @@ final class BindingContext {
     static BindingContext of(CatalogSnapshot catalog, SearchPath path, Parameters parameters) {
         return new BindingContext(
                 new Shared(catalog, path, parameters), Optional.empty(), List.of(), 0);
+    }
+
+    /**
+     * Gives the tables that are bound from now on the column {@code crdb_internal_mvcc_timestamp}.
+     */
+    void addWriteTimes() {
+        shared.hasWriteTimes = true;
+    }
+
+    boolean hasWriteTimes() {
+        return shared.hasWriteTimes;
     }
 
     CatalogSnapshot catalog() {

@@ -12,10 +12,12 @@ import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.relation.ColumnOrigin;
 import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.typing.Coercion;
@@ -274,8 +276,8 @@ final class ChangeBinder {
     private FromBinder.Bound source(
             FromBinder.Bound target, Optional<Query.Source> others, Optional<Expr> where) {
         if (others.isEmpty()) {
-            return new FromBinder.Bound(
-                    filtered(target.rel(), target.scope(), where), target.scope());
+            FromBinder.Bound rows = new FromBinder(context).withWriteTimes(target);
+            return new FromBinder.Bound(filtered(rows.rel(), rows.scope(), where), rows.scope());
         }
         FromBinder.Bound from = new FromBinder(context).bind(others);
         Scope scope = target.scope().join(from.scope());
@@ -319,6 +321,15 @@ final class ChangeBinder {
                 }
                 case Query.Value(Expr expr, Optional<String> alias) -> {
                     Scalar scalar = exprs.bind(expr);
+                    if (context.hasWriteTimes()
+                            && Scalars.any(
+                                    scalar,
+                                    node -> node instanceof Scalar.Column column
+                                            && column.name().equals(Rel.WriteTimes.COLUMN))) {
+                        throw Unsupported.CLAUSE
+                                .at(expr.position(), Rel.WriteTimes.COLUMN)
+                                .toException();
+                    }
                     if (scalar.type().kind() == Kind.UNKNOWN) {
                         scalar = exprs.coercion()
                                 .implicit(

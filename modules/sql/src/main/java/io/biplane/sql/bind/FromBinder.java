@@ -99,7 +99,7 @@ final class FromBinder {
                     Optional<Query.Alias> alias) -> {
                 Optional<BindingContext.CommonTable> common = context.commonTable(name);
                 if (common.isEmpty()) {
-                    yield hinted(relation(context.table(name), name, alias), index);
+                    yield withWriteTimes(hinted(relation(context.table(name), name, alias), index));
                 }
                 if (index.isPresent()) {
                     throw noIndex(index.get());
@@ -172,6 +172,18 @@ final class FromBinder {
             return bound;
         }
         throw noIndex(index.get());
+    }
+
+    /** A stored table with {@code crdb_internal_mvcc_timestamp}, if the statement uses that. */
+    Bound withWriteTimes(Bound bound) {
+        return context.hasWriteTimes()
+                        && bound.rel() instanceof Rel.Table(TableDescriptor table, var _)
+                        && !table.isSystem()
+                ? new Bound(
+                        new Rel.WriteTimes(bound.rel(), table),
+                        bound.scope().withHidden(Rel.WriteTimes.COLUMN, SqlType.DECIMAL),
+                        bound.locked())
+                : bound;
     }
 
     private static SqlException noIndex(Query.Name index) {

@@ -84,6 +84,11 @@ final class NodeCodec {
                     (single, out) -> out.node(single.input()),
                     in -> new PlanNode.Single(in.node())),
             form(
+                    33,
+                    PlanNode.WriteTimes.class,
+                    (times, out) -> out.node(times.input()).table(times.table().descriptor()),
+                    in -> new PlanNode.WriteTimes(in.node(), in.stored())),
+            form(
                     11,
                     PlanNode.Append.class,
                     (append, out) -> out.node(append.left()).node(append.right()),

@@ -67,6 +67,11 @@ final class RelCodec {
                     (single, out) -> out.rel(single.input()),
                     in -> new Rel.Single(in.rel())),
             form(
+                    32,
+                    Rel.WriteTimes.class,
+                    (times, out) -> out.rel(times.input()).table(times.table()),
+                    in -> new Rel.WriteTimes(in.rel(), in.table())),
+            form(
                     17,
                     Rel.Lock.class,
                     (lock, out) -> out.rel(lock.input()).list(lock.tables(), RelCodec::write),

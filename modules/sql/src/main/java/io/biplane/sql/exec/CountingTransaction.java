@@ -8,6 +8,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.error.SqlError;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -68,6 +69,11 @@ public final class CountingTransaction implements KvTransaction {
     @Override
     public Promise<List<ScanPage>> scan(List<Span> spans, int maxRows) {
         return counted(() -> inner.scan(spans, maxRows)).then(pages -> pages.forEach(this::count));
+    }
+
+    @Override
+    public Promise<BigDecimal> writeTime(Key key) {
+        return counted(() -> inner.writeTime(key));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.error.SqlError;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -167,6 +168,15 @@ public interface KvTransaction {
     default Timestamp fixReadTime() {
         throw SqlError.unsupported("a timestamp without a cluster", "Connect to a node.", 0)
                 .toException();
+    }
+
+    /**
+     * When the value that this transaction has read for {@code key} was written, as a DECIMAL. For
+     * a write of its own that is the time of its reads.
+     */
+    default Promise<BigDecimal> writeTime(Key key) {
+        return Promise.failed(
+                SqlError.unsupported("a timestamp without a cluster", "Connect to a node.", 0));
     }
 
     /** Validates and applies. A transaction without writes and guards may be answered at once. */

@@ -109,6 +109,9 @@ final class PlanOperators {
             case PlanNode.SystemScan scan -> systemScan(scan, context);
             case PlanNode.Lock lock -> LockOperator.of(lock, context);
             case PlanNode.Single(PlanNode input) -> single(of(input, context), context.heldRows());
+            case PlanNode.WriteTimes times ->
+                new WriteTimesOperator(
+                        of(times.input(), context), times.table(), context.transaction());
             case PlanNode.ProjectSet set ->
                 new ProjectSetOperator(set, of(set.input(), context), context);
             case PlanNode.Window window ->

@@ -207,6 +207,7 @@ public final class Explain {
                 }
             }
             case PlanNode.Single _ -> add(depth, "at most one row");
+            case PlanNode.WriteTimes _ -> add(depth, "read mvcc timestamps");
             case PlanNode.ProjectSet set -> {
                 add(depth, "project set");
                 String call = set.function().name() + "(" + list(set.arguments()) + ")";

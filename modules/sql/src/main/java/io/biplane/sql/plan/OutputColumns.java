@@ -2,6 +2,7 @@ package io.biplane.sql.plan;
 
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Aggregate;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
@@ -47,6 +48,8 @@ final class OutputColumns {
                 yield columns;
             }
             case PlanNode.WorkScan(int id) -> defined.getOrDefault(id, List.of());
+            case PlanNode.WriteTimes _ ->
+                both(first(node), List.of(column(Rel.WriteTimes.COLUMN, SqlType.DECIMAL)));
             case PlanNode.ProjectSet set -> {
                 List<String> columns = new ArrayList<>(of(set.input()));
                 String name = set.function().name();

@@ -160,4 +160,7 @@ public sealed interface PlanNode {
      * @param keys for a hash join, what has to be equal; in the columns of this side
      */
     record Side(PlanNode input, int width, List<Scalar> keys) {}
+
+    /** Each row of {@code table} that the input gives, then the time of its last write. */
+    record WriteTimes(PlanNode input, StoredTable table) implements PlanNode {}
 }

@@ -30,6 +30,7 @@ final class PlanNodes {
             case PlanNode.Take take -> List.of(take.input());
             case PlanNode.Lock lock -> List.of(lock.input());
             case PlanNode.Single(PlanNode input) -> List.of(input);
+            case PlanNode.WriteTimes times -> List.of(times.input());
             case PlanNode.ProjectSet set -> List.of(set.input());
             case PlanNode.Window window -> List.of(window.input());
             case PlanNode.Append(PlanNode left, PlanNode right) -> List.of(left, right);

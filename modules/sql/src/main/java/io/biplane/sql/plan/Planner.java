@@ -123,6 +123,7 @@ public final class Planner {
                         : filtered(plan(input), all);
             }
             case Rel.Table table -> scan(table, conditions, required);
+            case Rel.WriteTimes times -> writeTimes(times, conditions);
             case Rel.Join join -> join(join, conditions);
             case Rel.Project project
             when canMoveBelow(project, conditions) -> {
@@ -197,6 +198,19 @@ public final class Planner {
             case Rel.Sort sort -> sort(sort, required);
             case Rel.Limit limit -> limit(limit);
         };
+    }
+
+    /** Conditions on the table's own columns narrow its scan. */
+    private PlanNode writeTimes(Rel.WriteTimes times, List<Scalar> conditions) {
+        int width = times.table().columns().size();
+        Map<Boolean, List<Scalar>> byStaying = conditions.stream()
+                .collect(Collectors.partitioningBy(condition -> Scalars.any(
+                        condition,
+                        node -> node instanceof Scalar.Column column && column.index() == width)));
+        return filtered(
+                new PlanNode.WriteTimes(
+                        plan(times.input(), byStaying.get(false)), stored(times.table())),
+                byStaying.get(true));
     }
 
     private boolean reusesRows() {

@@ -43,6 +43,7 @@ public record ColumnOrigin(TableDescriptor table, ColumnDescriptor column) {
                     Rel.Limit _,
                     Rel.Lock _,
                     Rel.Single _,
+                    Rel.WriteTimes _,
                     Rel.Once _,
                     Rel.ProjectSet _,
                     Rel.Window _ -> origins.addAll(of(Rels.inputs(rel).get(0)));

@@ -29,6 +29,14 @@ public sealed interface Rel extends Scalar.Relation {
         }
     }
 
+    /**
+     * The columns of {@code input}, which reads {@code table}, then the time of each row's last
+     * write.
+     */
+    record WriteTimes(Rel input, TableDescriptor table) implements Rel {
+        public static final String COLUMN = "crdb_internal_mvcc_timestamp";
+    }
+
     /** Rows of scalars without columns. */
     record Values(List<List<Scalar>> rows) implements Rel {}
 

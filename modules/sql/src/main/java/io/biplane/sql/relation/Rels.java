@@ -31,6 +31,10 @@ public final class Rels {
                 group.keys().stream().map(Scalar::type).forEach(types::add);
                 group.aggregates().forEach(aggregate -> types.add(aggregate.type()));
             }
+            case Rel.WriteTimes times -> {
+                types.addAll(types(times.input()));
+                types.add(SqlType.DECIMAL);
+            }
             case Rel.ProjectSet set -> {
                 types.addAll(types(set.input()));
                 types.addAll(set.call().function().columns());
@@ -87,6 +91,7 @@ public final class Rels {
             case Rel.Limit limit -> List.of(limit.input());
             case Rel.Lock lock -> List.of(lock.input());
             case Rel.Single(Rel input) -> List.of(input);
+            case Rel.WriteTimes times -> List.of(times.input());
             case Rel.ProjectSet set -> List.of(set.input());
             case Rel.Window window -> List.of(window.input());
             case Rel.Join join -> List.of(join.left(), join.right());
@@ -112,6 +117,8 @@ public final class Rels {
             case Rel.Limit limit ->
                 new Rel.Limit(change.apply(limit.input()), limit.limit(), limit.offset());
             case Rel.Lock lock -> new Rel.Lock(change.apply(lock.input()), lock.tables());
+            case Rel.WriteTimes times ->
+                new Rel.WriteTimes(change.apply(times.input()), times.table());
             case Rel.Single(Rel input) -> new Rel.Single(change.apply(input));
             case Rel.ProjectSet set ->
                 new Rel.ProjectSet(change.apply(set.input()), set.call(), set.hasOrdinality());
@@ -210,6 +217,7 @@ public final class Rels {
                     Rel.Sort _,
                     Rel.Lock _,
                     Rel.Single _,
+                    Rel.WriteTimes _,
                     Rel.SetOperation _,
                     Rel.With _,
                     Rel.WithScan _,

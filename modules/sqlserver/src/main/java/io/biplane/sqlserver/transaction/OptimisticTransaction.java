@@ -10,6 +10,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Locking;
@@ -28,8 +29,10 @@ import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.exec.TxnRules;
+import io.biplane.sql.session.SystemTime;
 import io.biplane.sqlserver.transaction.DescriptorLeases.Lease;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -424,6 +427,22 @@ final class OptimisticTransaction implements KvTransaction {
             return ok.responses();
         }
         throw new SqlException(KvPort.errorOf(reply));
+    }
+
+    /** Gets and scans return no timestamps, so this exports the key's version. */
+    @Override
+    public Promise<BigDecimal> writeTime(Key key) {
+        checkOpen();
+        Timestamp at =
+                snapshot.isChosen() ? snapshot.readAt() : port.setup().clock().now();
+        if (writes.covers(key)) {
+            return Promise.ready(SystemTime.decimal(at));
+        }
+        KvRequest export = new KvRequest.Export(Span.of(key), Timestamp.ZERO, false, 1);
+        return unlessAbandoned(locks.send(port.batch(List.of(export), at, at)))
+                .map(reply -> ((KvResponse.Versions) responses(reply).getFirst())
+                        .versions().stream().map(KeyVersion::at).findFirst().orElse(at))
+                .map(SystemTime::decimal);
     }
 
     @Override
