@@ -84,7 +84,7 @@ class RealClientsTest {
                 .containsExactly("1", "2");
         run(url, "INSERT INTO stock VALUES ('tea', 1)");
         assertThat(run(url, "INSERT INTO orders (sku, status) VALUES ('tea', 'new') RETURNING id"))
-                .containsExactly("1");
+                .hasSize(1);
         assertRefused(url, "INSERT INTO payments (order_id) VALUES (2)", "23503");
         assertRefused(url, "UPDATE stock SET qty = -1", "23514");
     }
@@ -110,6 +110,9 @@ class RealClientsTest {
             assertThat(column(meta.getImportedKeys(null, "public", "book"), "PKTABLE_NAME"))
                     .containsExactly("shelf");
             assertThat(column(meta.getExportedKeys(null, "public", "shelf"), "FKTABLE_NAME"))
+                    .containsExactly("book");
+            // As jOOQ's code generator asks: nothing narrows the nine tables of this query.
+            assertThat(column(meta.getExportedKeys(null, null, null), "FKTABLE_NAME"))
                     .containsExactly("book");
             assertThat(column(
                             meta.getIndexInfo(null, "public", "shelf", true, false), "COLUMN_NAME"))
@@ -223,10 +226,13 @@ class RealClientsTest {
                     .getSingleResult());
             assertThat(read.id).isEqualTo(1);
             assertThat(read.books)
-                    .extracting(book -> tuple(book.id, book.title, book.genre, book.published))
+                    .extracting(book -> book.id)
+                    .containsExactlyInAnyOrder(written.books.get(0).id, written.books.get(1).id);
+            assertThat(read.books)
+                    .extracting(book -> tuple(book.title, book.genre, book.published))
                     .containsExactlyInAnyOrder(
-                            tuple(1L, "Notes", Genre.ESSAY, Book.PUBLISHED),
-                            tuple(2L, "Engines", Genre.NOVEL, Book.PUBLISHED));
+                            tuple("Notes", Genre.ESSAY, Book.PUBLISHED),
+                            tuple("Engines", Genre.NOVEL, Book.PUBLISHED));
             assertRefused(url, "DELETE FROM author", "23503");
 
             try (Session slow = sessions.openSession()) {

@@ -124,7 +124,6 @@ final class InformationRows {
         SqlType type = column.type();
         TypeFacts facts = TypeFacts.of(type.kind());
         boolean isText = facts.textBytes() != Null.NULL;
-        boolean isDecimal = facts.radix().equals(10L);
         ObjectInfo info = relation.table().info();
         Optional<SequenceDefinition> identity = info.isIdentity(column.id())
                 ? ObjectLinks.ownedBy(catalog.snapshot(), relation.table(), column.id()).stream()
@@ -149,14 +148,12 @@ final class InformationRows {
                         : type.kind().isUserDefined()
                                 ? "USER-DEFINED"
                                 : type.kind().standardName(),
-                isText && type.width() > 0 ? type.width() : Null.NULL,
+                facts.characters(type.modifier()),
                 isText && type.width() > 0 ? type.width() * CHARACTER_BYTES_MAX : facts.textBytes(),
-                isDecimal && type.width() > 0 ? type.width() : facts.precision(),
+                facts.precision(type.modifier()),
                 facts.radix(),
-                isDecimal && type.width() > 0 ? type.scale() : facts.scale(),
-                facts.timePrecision() != Null.NULL && type.width() > 0
-                        ? (Object) (long) type.modifier()
-                        : facts.timePrecision(),
+                facts.scale(type.modifier()),
+                facts.timePrecision(type.modifier()),
                 hasCollation ? database(catalog) : Null.NULL,
                 hasCollation ? CatalogTables.CATALOG_SCHEMA : Null.NULL,
                 hasCollation ? "C" : Null.NULL,

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -51,6 +52,15 @@ final class SystemFunctions {
             throw new InvariantViolation("no body of " + name);
         }
         return body.call(catalog, arguments);
+    }
+
+    /** A function of {@code information_schema} that takes a type's id and modifier. */
+    private static void ofModifier(String name, BiFunction<TypeFacts, Integer, Object> fact) {
+        BODIES.put(
+                "information_schema._pg_" + name,
+                (c, a) -> Types.withOid(((Long) a[0]).intValue())
+                        .map(kind -> fact.apply(TypeFacts.of(kind), ((Long) a[1]).intValue()))
+                        .orElse(Null.NULL));
     }
 
     private static void session() {
@@ -123,6 +133,10 @@ final class SystemFunctions {
                                 ? c.kind((Long) a[0]).map(Kind::standardName).orElse("???")
                                 : Definitions.type(
                                         (Long) a[0], a[1] == Null.NULL ? -1 : (Long) a[1]));
+        ofModifier("char_max_length", TypeFacts::characters);
+        ofModifier("datetime_precision", TypeFacts::timePrecision);
+        ofModifier("numeric_precision", TypeFacts::precision);
+        ofModifier("numeric_scale", TypeFacts::scale);
         BODIES.put("pg_get_constraintdef", (c, a) -> orNull(constraint(c, (Long) a[0])));
         BODIES.put("pg_get_expr", (c, a) -> a[0]);
         BODIES.put("pg_get_indexdef", SystemFunctions::indexDefinition);

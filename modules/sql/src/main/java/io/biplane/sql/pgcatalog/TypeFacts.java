@@ -25,6 +25,9 @@ final class TypeFacts {
     /** How many {@link #function functions} a type has. */
     static final int FUNCTIONS = 6;
 
+    /** Source: PostgreSQL's {@code VARHDRSZ}. */
+    private static final int MODIFIER_OFFSET = 4;
+
     private final String[] words;
 
     private final String schema;
@@ -128,9 +131,20 @@ final class TypeFacts {
         return optional(17);
     }
 
+    /**
+     * Most characters of a text. Here and below {@code modifier} is a column's {@code atttypmod}.
+     */
+    Object characters(int modifier) {
+        return textBytes() != Null.NULL && modifier >= 0
+                ? (Object) (long) (modifier - MODIFIER_OFFSET)
+                : Null.NULL;
+    }
+
     /** Digits of a number, to {@link #radix}; NULL for as many as there are. */
-    Object precision() {
-        return optional(18);
+    Object precision(int modifier) {
+        return radix().equals(10L) && modifier >= 0
+                ? (Object) (long) ((modifier - MODIFIER_OFFSET) >> Short.SIZE)
+                : optional(18);
     }
 
     Object radix() {
@@ -138,13 +152,17 @@ final class TypeFacts {
     }
 
     /** Digits behind the point. */
-    Object scale() {
-        return optional(20);
+    Object scale(int modifier) {
+        return radix().equals(10L) && modifier >= 0
+                ? (Object) ((modifier - MODIFIER_OFFSET) & 0xFFFFL)
+                : optional(20);
     }
 
     /** Digits of a second. */
-    Object timePrecision() {
-        return optional(21);
+    Object timePrecision(int modifier) {
+        return optional(21) != Null.NULL && modifier >= 0
+                ? (Object) (modifier & 0xFFFFL)
+                : optional(21);
     }
 
     private Object optional(int word) {

@@ -221,6 +221,13 @@ public final class Planner {
         if (reusesRows() && repetition.prefersExchange(join, conditions)) {
             return plan(Rels.exchanged(join), conditions);
         }
+        // In a repeated plan the exchange above decides, and the two must not undo each other.
+        Optional<Rel> ordered = rules.contains(RewriteRule.HASH_JOIN) && !reusesRows()
+                ? JoinOrder.improved(join, conditions)
+                : Optional.empty();
+        if (ordered.isPresent()) {
+            return plan(ordered.get(), conditions);
+        }
         PlanNode planned = new JoinPlanner(
                         this::plan,
                         this::heldSide,

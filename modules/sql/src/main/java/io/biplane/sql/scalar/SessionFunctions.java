@@ -56,6 +56,10 @@ public final class SessionFunctions {
             "bool has_language_privilege oid string",
             "bool has_tablespace_privilege name string",
             "bool has_type_privilege oid string",
+            "int4 information_schema._pg_char_max_length oid int8",
+            "int4 information_schema._pg_datetime_precision oid int8",
+            "int4 information_schema._pg_numeric_precision oid int8",
+            "int4 information_schema._pg_numeric_scale oid int8",
             "string oidvectortypes oidvector",
             "string pg_advisory_unlock_all",
             "int4 pg_backend_pid",
@@ -165,9 +169,9 @@ public final class SessionFunctions {
         return Types.named(name).orElseThrow();
     }
 
-    /** All names, in order. */
+    /** The names of those in {@code pg_catalog}, in order. */
     public static List<String> names() {
-        return List.copyOf(BY_NAME.keySet());
+        return BY_NAME.keySet().stream().filter(name -> !name.contains(".")).toList();
     }
 
     /** The overloads of {@code name}, empty if there is no such function. */
