@@ -125,6 +125,20 @@ class ConflictsTest {
         assertThat(cluster.await(scan)).isIn("[[30]]", "[[31]]");
     }
 
+    /** Source: "select-for-update", Wait policies; "architecture/transaction-layer". */
+    @Test
+    void when_aStatementNeedNotWait_then_noUncommittedWriteStopsItsScan() {
+        String first = "SELECT k FROM t WHERE v > 0 ORDER BY v LIMIT 1 FOR UPDATE ";
+        a.run("BEGIN", "UPDATE t SET v = 11 WHERE k = 1");
+
+        assertThat(b.start(first + "NOWAIT").get()).startsWith("55P03");
+        assertThat(b.run("BEGIN", first + "SKIP LOCKED")).isEqualTo("[[2]]");
+        b.run("COMMIT", "SET default_transaction_priority = high");
+        assertThat(b.result("INSERT INTO u (k) SELECT v FROM t")).isEqualTo("INSERT 0 2");
+
+        a.run("COMMIT");
+    }
+
     /** Source: "architecture/transaction-layer" of 26.2, Buffered writes. */
     @Test
     void when_writesAreBuffered_then_readersPassThemExceptUnderReadCommitted() {

@@ -180,13 +180,11 @@ final class Waits {
         Timestamp limit = known != null && batch.readAt().isZero() && !batch.writes()
                 ? known.firstAt
                 : Timestamp.MAX;
-        // No priority helps a refresh.
-        boolean validates = !batch.requests().getFirst().returnsRows();
         return (span, upTo) -> table.firstWrite(
                 span,
                 write -> !write.at().isAfter(upTo)
                         && !write.at().isAfter(limit)
-                        && (validates || write.txn().priority() >= priority)
+                        && write.txn().priority() >= priority
                         && !batch.meta().equals(Optional.of(write.txn())));
     }
 

@@ -2,10 +2,12 @@ package io.biplane.sql.exec;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
+
 /**
  * How a transaction locks and commits, by its isolation level and its session's variables.
  *
- * @param isReadCommitted whether its reads pass uncommitted writes
+ * @param passesWrites whether its plain reads pass uncommitted writes
  * @param locksShared whether {@code FOR SHARE} locks
  * @param locksReferenced whether a foreign key check locks the referenced row
  * @param replicatesLocks whether its locks survive a lease move
@@ -16,13 +18,33 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record TxnRules(
         boolean isReadCommitted,
+        boolean passesWrites,
         boolean locksShared,
         boolean locksReferenced,
         boolean replicatesLocks,
         boolean buffersWrites,
         boolean keepsTimestamp) {
     /** Of jobs and other transactions that no client has begun. */
-    public static final TxnRules INTERNAL = new TxnRules(false, true, true, false, true, false);
+    public static final TxnRules INTERNAL =
+            new TxnRules(false, false, true, true, false, true, false);
+
+    /**
+     * The rules of a statement with these locking clauses. If one may not wait, neither may the
+     * scan that finds its rows. Such a statement's reads may go unvalidated, so it locks what it
+     * references.
+     */
+    public TxnRules forStatement(List<RowLock> locks) {
+        return locks.stream().anyMatch(lock -> lock.policy() != RowLock.Wait.BLOCK && takes(lock))
+                ? new TxnRules(
+                        isReadCommitted,
+                        true,
+                        locksShared,
+                        true,
+                        replicatesLocks,
+                        buffersWrites,
+                        keepsTimestamp)
+                : this;
+    }
 
     /** Whether a read that asks for this lock takes it. Skipping rows needs their locks. */
     public boolean takes(RowLock lock) {

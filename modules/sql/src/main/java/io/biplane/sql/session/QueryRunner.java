@@ -155,7 +155,9 @@ final class QueryRunner {
             checkMayRun(compiled, request.statement(), open.isReadOnly());
             transaction.uses(plan.tables(), server.catalogCache().cached());
             KvTransaction kv = new CountingTransaction(
-                    attempt == 0 ? transaction.nextStatement(variables) : open.kv(),
+                    attempt == 0
+                            ? transaction.nextStatement(variables, compiled.locks())
+                            : open.kv(),
                     bounds.resources(run.work()));
             guard(transaction.toGuard(plan), kv);
             server.catalogStore().guardConverting(kv, plan.tables());
@@ -366,7 +368,9 @@ final class QueryRunner {
         KvTransaction kv = new CountingTransaction(
                 attempt.locking().orElseGet(() -> connection.begin(attempt.options(!mayLock))),
                 bounds.resources(run.work()));
-        kv.setRules(variables.rules(view.settings().defaultIsolation(), true, false));
+        kv.setRules(variables
+                .rules(view.settings().defaultIsolation(), true, false)
+                .forStatement(compiled.locks()));
         kv.setPriority(variables.priority());
         kv.setLockTimeout(variables.lockTimeoutNanos());
         if (mayLock) {

@@ -13,6 +13,7 @@ import io.biplane.sql.exec.Cancellation;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.plan.PhysicalPlan;
@@ -288,11 +289,17 @@ final class TransactionScope {
      * the transaction has changed the catalog: a schema change depends on all that it has read.
      */
     KvTransaction nextStatement(SessionVariables variables) {
+        return nextStatement(variables, List.of());
+    }
+
+    /** The same for a statement with locking clauses. */
+    KvTransaction nextStatement(SessionVariables variables, List<RowLock> locks) {
         KvTransaction kv = open.orElseThrow().kv();
         Isolation level = changedCatalog().isEmpty() ? isolation : Isolation.SERIALIZABLE;
         kv.setLockTimeout(variables.lockTimeoutNanos());
-        kv.setRules(variables.rules(
-                level, false, changed.isEmpty() && knownTables.wereAllThereAtFirst()));
+        kv.setRules(variables
+                .rules(level, false, changed.isEmpty() && knownTables.wereAllThereAtFirst())
+                .forStatement(locks));
         if (level == Isolation.READ_COMMITTED) {
             kv.newSnapshot();
         }

@@ -309,10 +309,11 @@ public final class SessionVariables {
      */
     public TxnRules rules(Isolation level, boolean isImplicit, boolean mayCommitInPast) {
         if (level == Isolation.READ_COMMITTED) {
-            return new TxnRules(true, true, true, !isImplicit, false, false);
+            return new TxnRules(true, true, true, true, !isImplicit, false, false);
         }
         boolean locksShared = isOn("enable_shared_locking_for_serializable");
         return new TxnRules(
+                false,
                 false,
                 locksShared,
                 locksShared && isOn("enable_implicit_fk_locking_for_serializable"),

@@ -71,10 +71,10 @@ final class HeldLocks {
     private boolean isAborted;
 
     /**
-     * Whether it checks a foreign key without a lock. Its priority must not let it read past the
-     * removal of the row, because a READ COMMITTED remover would not notice.
+     * Whether it checks a foreign key. Its priority must not let it read past the removal of the
+     * row, because a READ COMMITTED remover would not notice.
      */
-    private boolean hasUnlockedReferences;
+    private boolean checksReferences;
 
     /** Whether the locks are released, or have passed to the commit or to another attempt. */
     private boolean isOver;
@@ -123,13 +123,15 @@ final class HeldLocks {
         };
     }
 
-    private TxnView readView() {
-        int rank = hasUnlockedReferences ? TxnMeta.LOW : rank();
-        return new TxnView(
-                reader,
-                rules.isReadCommitted() ? TxnView.NEVER_WAITS : rank,
-                Timestamp.ZERO,
-                false);
+    private int readPriority() {
+        return checksReferences ? TxnMeta.LOW : rank();
+    }
+
+    private BatchRequest withView(BatchRequest read) {
+        boolean passes = rules.isReadCommitted()
+                || (rules.passesWrites() && read.requests().getFirst().returnsRows());
+        return read.withView(new TxnView(
+                reader, passes ? TxnView.NEVER_WAITS : readPriority(), Timestamp.ZERO, false));
     }
 
     void setTimeout(long nanos) {
@@ -146,10 +148,9 @@ final class HeldLocks {
         if (isOver) {
             return Promise.failed(CANCELLED);
         }
-        BatchRequest batch = port.batch(requests, at, uncertainTo)
+        BatchRequest batch = withView(port.batch(requests, at, uncertainTo)
                 .withMeta(identity(requests.get(0)))
-                .withLocking(locking)
-                .withView(readView());
+                .withLocking(locking));
         Promise<BatchReply> awaited = Promise.pending();
         outstanding.put(batch.txn(), awaited);
         port.send(batch).onComplete(outcome -> {
@@ -165,7 +166,7 @@ final class HeldLocks {
      * deadlock.
      */
     Promise<BatchReply> send(BatchRequest plain) {
-        BatchRequest read = plain.isHistorical() ? plain : plain.withView(readView());
+        BatchRequest read = plain.isHistorical() ? plain : withView(plain);
         if (meta.isEmpty() || isOver) {
             return port.send(read);
         }
@@ -197,8 +198,7 @@ final class HeldLocks {
             return new Locking(Locking.Strength.NONE, Locking.Wait.BLOCK, timeoutNanos);
         }
         RowLock lock = wanted.get();
-        hasUnlockedReferences |=
-                lock.strength() == RowLock.Strength.REFERENCED && !rules.takes(lock);
+        checksReferences |= lock.strength() == RowLock.Strength.REFERENCED;
         Locking.Strength strength = switch (lock.strength()) {
             case SHARED, REFERENCED -> Locking.Strength.SHARED;
             case EXCLUSIVE -> Locking.Strength.EXCLUSIVE;
@@ -325,7 +325,7 @@ final class HeldLocks {
         return meta.map(commit::withMeta)
                 .orElse(commit)
                 .withLocking(locking(Optional.empty()))
-                .withView(new TxnView(reader, TxnMeta.NORMAL, at, isFixed));
+                .withView(new TxnView(reader, readPriority(), at, isFixed));
     }
 
     /** Passes the locks to the next attempt; empty if there are none. */
