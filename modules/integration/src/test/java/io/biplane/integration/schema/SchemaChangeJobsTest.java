@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.integration.fixture.TestClient;
 import io.biplane.integration.fixture.TestCluster;
+import io.biplane.kernel.fault.ActiveFault;
+import io.biplane.kernel.fault.HostFault;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.types.SqlType;
 import io.biplane.testbed.result.Outcome;
 import io.biplane.testbed.schema.IndexCheck;
 
@@ -77,7 +80,7 @@ class SchemaChangeJobsTest {
 
     private void pauseInBackfill(String change) {
         startUntilCheckpoint(change);
-        run("PAUSE JOBS (SELECT job_id" + CHANGES + ")");
+        run("PAUSE JOBS (SELECT job_id" + CHANGES + " AND status = 'running')");
         assertThat(outcome(first, 0)).get().asString().contains("was paused");
         assertThat(run("SELECT * FROM t WHERE k = 1")).containsExactly("[1, 1]");
     }
@@ -212,25 +215,43 @@ class SchemaChangeJobsTest {
         }
     }
 
-    /** n2 does not hear of the new version before n1 has written by it. */
+    /** The row's entry in the copy of the index is the same before and after the move. */
+    @Test
+    void when_aRowMovesToWhereTheBackfillOfANewKeyHasBeen_then_itIsInEveryIndex() {
+        run("CREATE INDEX down ON t (v DESC)");
+        pauseInBackfill("ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (v)");
+
+        run("UPDATE t SET k = -1 WHERE k = 2500");
+        run("RESUME JOBS (SELECT job_id" + CHANGES + " AND status = 'paused')");
+        run("SHOW JOBS WHEN COMPLETE (SELECT job_id" + CHANGES + ")");
+
+        assertThat(run("SELECT count(*) FROM t@down")).containsExactly("[2500]");
+    }
+
+    /** The SQL server on n3 is stuck during the backfill, so its sessions keep that version. */
     @Test
     void when_aTypeChangeIsPublished_then_noServerReadsOrWritesTheOldValues() {
-        run("DELETE FROM t WHERE k > 1");
-        TestClient third = test.client("c3");
-        third.connect("n3", "main");
-        first.send("ALTER TABLE t ALTER v TYPE DECIMAL");
+        TestClient stale = test.client("c3");
+        stale.connect("n3", "main");
+        startUntilCheckpoint("ALTER TABLE t ALTER v TYPE DECIMAL");
+        ActiveFault stuck = test.cluster
+                .node("n3")
+                .host()
+                .begin(new HostFault.StalledActor("/user/virtual-clusters/main"));
+        assertThat(stale.execute("SELECT v FROM t WHERE k = 1")
+                        .columns()
+                        .getFirst()
+                        .type())
+                .isEqualTo(SqlType.INT8);
+        test.runFor(2);
+        assertThat(run("SHOW CREATE TABLE t").toString()).contains("v DECIMAL");
 
-        for (long count = 2; first.replies.isEmpty(); count++) {
-            TestClient writer = count % 2 == 0 ? second : third;
-            TestClient reader = count % 2 == 0 ? third : second;
-            assertThat(writer.execute("UPDATE t SET v = v + 1 WHERE k = 1").error())
-                    .isEmpty();
-            assertThat(reader.execute("SELECT v::INT8 FROM t WHERE k = 1")
-                            .rows()
-                            .toString())
-                    .isEqualTo("[[" + count + "]]");
-        }
+        run("UPDATE t SET v = 10 WHERE k = 1");
 
+        assertThat(stale.execute("SELECT v::INT8 FROM t WHERE k = 1").rows()).hasToString("[[10]]");
+        assertThat(stale.execute("UPDATE t SET v = v + 1 WHERE k = 1").error()).isEmpty();
+        stuck.end();
         assertThat(outcome(first, 0)).isEmpty();
+        assertThat(run("SELECT v::INT8 FROM t WHERE k = 1")).containsExactly("[11]");
     }
 }

@@ -41,7 +41,6 @@ class OnlineChangeTest {
             UNIQUE      | ALTER TABLE t ADD PRIMARY KEY (b)                              | 23505 | k >= 0
             PRIMARY KEY | ALTER TABLE t ALTER b SET NOT NULL, ALTER PRIMARY KEY USING COLUMNS (b) | 23505 | k >= 0
             PRIMARY KEY | ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (b) USING HASH, ADD UNIQUE (k), ADD UNIQUE (x, b) | 23505 | x = 0 AND b >= 0
-            PRIMARY KEY | ALTER TABLE t DROP CONSTRAINT t_pkey, ADD PRIMARY KEY (b), ADD UNIQUE (k), ADD UNIQUE (x, b) | 23505 | x = 0 AND b >= 0
             PRIMARY KEY | ALTER TABLE t ALTER b TYPE INT8 USING b + 0                   | ''    | k >= 0
             """)
     void when_rowsChangeMeanwhile_then_everyIndexHasTheRowsThatWereWritten(
