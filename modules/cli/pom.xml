@@ -63,7 +63,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What makes each start faster, and lets a Java without a compiler run it (docs/getting-started.md). -->
+        <!-- What makes each start faster, and lets a Java without a compiler run it (docs/reference/installation.md). -->
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>

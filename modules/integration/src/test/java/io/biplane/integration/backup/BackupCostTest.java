@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Prints the figures of docs/backup.md, and checks those that do not depend on the machine. */
+/** Prints the costs of backups, and checks those that do not depend on the machine. */
 @Tag("slow")
 class BackupCostTest extends BackupCluster {
     private static final int ROWS = 100_000;

@@ -10,7 +10,7 @@
  *
  * <p>Thread and time: immutable values and pure functions.
  *
- * <p>Source: our own format, described in docs/backup.md.
+ * <p>Source: our own format, described in docs/reference/backup-reference.md.
  */
 @NullMarked
 package io.biplane.recovery.format;

@@ -193,7 +193,7 @@ class ExplorationTest {
         return SwarmRun.of(file.file(), result).drawnBy(drawsOf);
     }
 
-    /** Of a real cluster; docs/swarm.md has the figures. Takes three minutes of a processor. */
+    /** Of a real cluster. Takes three minutes of a processor. */
     @Tag("nightly")
     @Test
     void a_small_cluster_shows_about_as_much_with_learning_as_without() throws Exception {
