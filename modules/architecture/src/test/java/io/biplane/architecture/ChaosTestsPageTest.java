@@ -37,6 +37,14 @@ class ChaosTestsPageTest {
     }
 
     @Test
+    void the_readme_shows_a_test_of_the_spring_example() {
+        TreeMap<String, String> texts = RepositoryText.all();
+        String test = texts.get("examples/spring-shop/src/test/java/shop/OrdersTest.java");
+        assertThat(texts.get("README.md"))
+                .contains(test.substring(test.indexOf("@SpringBootTest")));
+    }
+
+    @Test
     void shows_how_clients_of_ones_own_are_written() {
         TreeMap<String, String> texts = RepositoryText.all();
         String sales = texts.get("examples/own-workload/src/test/java/tickets/TicketSales.java");
