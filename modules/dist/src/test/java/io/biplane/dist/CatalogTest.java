@@ -32,11 +32,12 @@ class CatalogTest {
 
     /** What follows {@code jbang run} in the documents, up to Biplane's own arguments. */
     private static List<String> documented() throws Exception {
-        List<String> words = Files.readAllLines(ROOT.resolve("docs/reference/installation.md")).stream()
-                .filter(line -> line.startsWith("    jbang run "))
-                .map(line -> List.of(line.strip().split(" ")))
-                .findFirst()
-                .orElseThrow();
+        List<String> words =
+                Files.readAllLines(ROOT.resolve("docs/reference/installation.md")).stream()
+                        .filter(line -> line.startsWith("    jbang run "))
+                        .map(line -> List.of(line.strip().split(" ")))
+                        .findFirst()
+                        .orElseThrow();
         return words.subList(2, words.indexOf("--version"));
     }
 

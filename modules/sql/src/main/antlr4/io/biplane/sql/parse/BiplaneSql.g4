@@ -1,6 +1,6 @@
 /*
  * The SQL that Biplane takes. Written from the documented syntax of PostgreSQL 15 and CockroachDB
- * v24; nothing is taken from their grammar files. docs/sql.md lists the statements.
+ * v24; nothing is taken from their grammar files. docs/reference/sql.md lists the statements.
  *
  * Expressions are layered by precedence instead of left-recursive: each layer decides on one token,
  * so that parsing stays in the fast SLL mode, BETWEEN … AND included.

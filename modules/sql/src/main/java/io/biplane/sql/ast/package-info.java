@@ -12,6 +12,6 @@
  *
  * <p>Thread and time: values only, neither is used.
  *
- * <p>Sources: the statements of docs/sql.md.
+ * <p>Sources: the statements of docs/reference/sql.md.
  */
 package io.biplane.sql.ast;

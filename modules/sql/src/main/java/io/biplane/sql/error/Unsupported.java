@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * All that is well-formed, understood and refused with 0A000, and what a user can do instead.
- * docs/sql.md has the same list. Statements refused by their first words are in
+ * docs/reference/sql.md has the same list. Statements refused by their first words are in
  * {@code io.biplane.sql.parse}.
  */
 public enum Unsupported {
@@ -32,7 +32,7 @@ public enum Unsupported {
             "several set functions in one select list", "Call them in FROM, each with an alias."),
 
     ARRAY_DIMENSIONS("an array of several dimensions", "Keep the inner arrays in rows, or JSONB."),
-    TYPE("type %s", "Use one of the types that docs/sql.md lists."),
+    TYPE("type %s", "Use one of the types that docs/reference/sql.md lists."),
     STORAGE_PARAMETER(
             "storage parameter %s",
             "Leave it out. Tables take schema_locked and the parameters of row-level TTL."),
@@ -90,7 +90,7 @@ public enum Unsupported {
     FULL_TEXT("full-text search", "Use LIKE or a regular expression."),
     INDEX_HINT("the index hint %s", "Name an index, as in t@index, or leave the hint out."),
     VARIABLE("the setting %s", "Leave the variable at its default."),
-    CLAUSE("%s at this place", "Leave it out: docs/sql.md shows the supported forms."),
+    CLAUSE("%s at this place", "Leave it out: docs/reference/sql.md shows the supported forms."),
     EXPLAIN("EXPLAIN of this statement", "Only queries and changes of rows have plans."),
     EXECUTE_EXECUTE("EXECUTE of EXECUTE", "Prepare the inner statement itself.");
 

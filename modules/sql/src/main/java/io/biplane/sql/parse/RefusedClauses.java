@@ -66,7 +66,7 @@ final class RefusedClauses implements ParseTreeListener {
         if (feature != null) {
             throw SqlError.unsupported(
                             feature,
-                            "Leave it out: docs/sql.md lists the supported SQL.",
+                            "Leave it out: docs/reference/sql.md lists the supported SQL.",
                             Names.position(context))
                     .toException();
         }

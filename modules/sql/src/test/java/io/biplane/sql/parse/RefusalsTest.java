@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** docs/sql.md lists all that is refused, each with what to do instead, as the errors say it. */
+/**
+ * docs/reference/sql.md lists all that is refused, each with what to do instead, as the errors say
+ * it.
+ */
 class RefusalsTest {
-    private static final Path PAGE = Path.of("../../docs/sql.md");
+    private static final Path PAGE = Path.of("../../docs/reference/sql.md");
 
     private final TestServer server = TestServer.over(MemoryKv.immediate());
     private final SqlSession session = server.session();

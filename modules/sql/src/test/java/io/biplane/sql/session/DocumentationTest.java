@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** docs/sql.md says what works, all of it and nothing else. */
+/** docs/reference/sql.md says what works, all of it and nothing else. */
 class DocumentationTest {
-    private static final Path PAGE = Path.of("../../docs/sql.md");
+    private static final Path PAGE = Path.of("../../docs/reference/sql.md");
 
     @Test
     void when_theExamplesOfThePageRun_then_allOfThemWork() throws IOException {

@@ -36,7 +36,7 @@ final class ParameterDecoder {
         return Types.declaredWith(oid)
                 .orElseThrow(() -> SqlError.unsupported(
                                 "a parameter of the type with OID " + oid,
-                                "Declare none, or one that docs/sql.md lists.",
+                                "Declare none, or one that docs/reference/sql.md lists.",
                                 0)
                         .toException());
     }
