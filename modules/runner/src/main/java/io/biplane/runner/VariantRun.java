@@ -322,7 +322,7 @@ final class VariantRun implements AutoCloseable {
                 scenario.timeline(),
                 executor,
                 new Conditions(world, targets, recorder, zero),
-                new StepWatch(observer, messages),
+                new StepWatch(observer, messages, paths::stepEdge),
                 zero);
         // First, so that a window is judged before a fault that is due at its end.
         ClusterHealth health = health(targets);
@@ -351,7 +351,11 @@ final class VariantRun implements AutoCloseable {
 
     private Explainer explainer(TargetResolver targets, Reasons reasons, long endedNanos) {
         return new Explainer(
-                paths.slowest(targets::nameOf), paths.wanted(targets::nameOf), reasons, endedNanos);
+                paths.slowest(targets::nameOf),
+                paths.slowestBetweenSteps(targets::nameOf),
+                paths.wanted(targets::nameOf),
+                reasons,
+                endedNanos);
     }
 
     private void waited(Waited what, String host, long atNanos) {

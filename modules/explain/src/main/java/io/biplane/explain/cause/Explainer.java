@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Says why operations took long: picks the slowest of each phase and the one that stood through
@@ -27,6 +28,7 @@ import java.util.function.UnaryOperator;
  */
 public final class Explainer {
     private final List<OperationPath> paths;
+    private final List<OperationPath> candidates;
     private final Reasons reasons;
     private final List<OperationPath> wanted;
     private final long endNanos;
@@ -35,11 +37,17 @@ public final class Explainer {
      * An explainer of one run.
      *
      * @param paths the slowest operations, as the recorder kept them
+     * @param betweenSteps further candidates for the slowest of a phase
      * @param wanted operations that were asked for
      */
     public Explainer(
-            List<OperationPath> paths, List<OperationPath> wanted, Reasons reasons, long endNanos) {
+            List<OperationPath> paths,
+            List<OperationPath> betweenSteps,
+            List<OperationPath> wanted,
+            Reasons reasons,
+            long endNanos) {
         this.paths = paths;
+        this.candidates = Stream.concat(paths.stream(), betweenSteps.stream()).toList();
         this.wanted = wanted;
         this.reasons = reasons;
         this.endNanos = endNanos;
@@ -77,7 +85,7 @@ public final class Explainer {
     private List<Explained> slowest(
             List<Phase> phases, List<Samples.Window> calms, Neighbours neighbours) {
         List<Explained> slowest = new ArrayList<>();
-        long[] countsAt = paths.stream()
+        long[] countsAt = candidates.stream()
                 .map(OperationPath::operation)
                 .mapToLong(one -> Calms.countsAt(calms, one.dueAtNanos(), one.doneAtNanos()))
                 .toArray();
@@ -85,7 +93,7 @@ public final class Explainer {
             Map<String, OperationPath> byLoad = new LinkedHashMap<>();
             for (int i = 0; i < countsAt.length; i++) {
                 if (countsAt[i] >= phase.fromNanos() && countsAt[i] < phase.untilNanos()) {
-                    OperationPath path = paths.get(i);
+                    OperationPath path = candidates.get(i);
                     byLoad.merge(path.operation().load(), path, Explainer::slower);
                 }
             }

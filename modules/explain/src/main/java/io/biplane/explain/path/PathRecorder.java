@@ -13,13 +13,18 @@ import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.detail.Waited;
+import io.biplane.testbed.measure.Silences;
+import io.biplane.testbed.verdict.Phases;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -52,6 +57,16 @@ public final class PathRecorder implements RequestTracer {
     private final Map<String, TreeMap<Long, Followed>> answered = new TreeMap<>();
     /** The others. */
     private final Map<String, TreeMap<Long, Followed>> failed = new TreeMap<>();
+
+    /** When steps fired or were complete. */
+    private final TreeSet<Long> edges = new TreeSet<>();
+    /** Due times at which the phase that an operation counts in may change. */
+    private final TreeSet<Long> cuts = new TreeSet<>();
+    /** A tenth of a second may lie in two phases, each with its own slowest operation. */
+    private final Map<Stretch, Followed> betweenSteps = new LinkedHashMap<>();
+
+    /** Operations that count in the same phase. */
+    private record Stretch(String load, RawSample.Ending ending, long cutNanos, long edgeNanos) {}
 
     private final Losses losses;
     private final WaitListener waits;
@@ -177,7 +192,15 @@ public final class PathRecorder implements RequestTracer {
         Followed best = ofLoad.get(bucket);
         boolean isSlowest =
                 best == null || operation.responseNanos() > best.operation().responseNanos();
-        if (isWanted || isSlowest || following.causes().isPresent()) {
+        Stretch stretch = new Stretch(
+                operation.load(),
+                operation.ending(),
+                Objects.requireNonNullElse(cuts.floor(operation.dueAtNanos()), -1L),
+                Objects.requireNonNullElse(edges.floor(operation.doneAtNanos()), -1L));
+        Followed rival = betweenSteps.get(stretch);
+        boolean isSlowestOfStretch =
+                rival == null || operation.responseNanos() > rival.operation().responseNanos();
+        if (isWanted || isSlowest || isSlowestOfStretch || following.causes().isPresent()) {
             Followed followed = new Followed(
                     entry,
                     client,
@@ -186,6 +209,9 @@ public final class PathRecorder implements RequestTracer {
                     requests.marks(client, operation.doneAtNanos()));
             if (isSlowest) {
                 ofLoad.put(bucket, followed);
+            }
+            if (isSlowestOfStretch) {
+                betweenSteps.put(stretch, followed);
             }
             if (isWanted) {
                 wanted = Optional.of(followed);
@@ -239,12 +265,33 @@ public final class PathRecorder implements RequestTracer {
 
     /** The slowest operations, load by load, in order of when they were due; call at the end. */
     public List<OperationPath> slowest(UnaryOperator<String> rangeNames) {
+        return read(kept(), rangeNames);
+    }
+
+    private List<OperationPath> read(List<Followed> operations, UnaryOperator<String> rangeNames) {
         // A name is searched among all tables, and thousands of marks ask for a few.
         Map<String, String> names = new TreeMap<>();
-        return kept().stream()
+        return operations.stream()
                 .map(followed -> PathReader.read(
                         followed, ends, range -> names.computeIfAbsent(range, rangeNames)))
                 .toList();
+    }
+
+    /** A step has fired or is complete, at an instant since the run's zero. */
+    public void stepEdge(long atNanos) {
+        edges.add(atNanos);
+        // A step catches operations that were due shortly before it; see Phases.caught.
+        long outageNanos = Silences.OUTAGE_NANOS_MIN;
+        cuts.addAll(List.of(
+                atNanos - outageNanos + 1,
+                atNanos - Phases.HANGS_NANOS,
+                atNanos,
+                atNanos + outageNanos));
+    }
+
+    /** With {@link #slowest}, these include the slowest operation of each phase and load. */
+    public List<OperationPath> slowestBetweenSteps(UnaryOperator<String> rangeNames) {
+        return read(List.copyOf(betweenSteps.values()), rangeNames);
     }
 
     private List<Followed> kept() {

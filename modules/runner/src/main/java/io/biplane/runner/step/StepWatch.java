@@ -4,6 +4,8 @@ import io.biplane.runner.api.RunObserver;
 import io.biplane.testbed.observe.MessageRecorder;
 import io.biplane.testbed.result.FaultWindow;
 
+import java.util.function.LongConsumer;
+
 /**
  * Tells of the timeline's steps: first the recorder of messages, which may begin with one, then the
  * run's observer.
@@ -11,8 +13,11 @@ import io.biplane.testbed.result.FaultWindow;
 public final class StepWatch implements RunObserver {
     private final RunObserver observer;
     private final MessageRecorder messages;
+    private final LongConsumer edges;
 
-    public StepWatch(RunObserver observer, MessageRecorder messages) {
+    /** @param edges receives each instant at which a step fires or is complete */
+    public StepWatch(RunObserver observer, MessageRecorder messages, LongConsumer edges) {
+        this.edges = edges;
         this.observer = observer;
         this.messages = messages;
     }
@@ -20,6 +25,7 @@ public final class StepWatch implements RunObserver {
     @Override
     public void stepFired(FaultWindow window) {
         messages.stepFired(window);
+        edges.accept(window.fromNanos());
         observer.stepFired(window);
     }
 
@@ -30,6 +36,7 @@ public final class StepWatch implements RunObserver {
 
     @Override
     public void stepCompleted(FaultWindow window) {
+        window.untilNanos().ifPresent(edges::accept);
         observer.stepCompleted(window);
     }
 

@@ -21,7 +21,7 @@ public final class Phases {
     private static final String ALL = "the whole run";
 
     /** What has waited so long does not just happen to be under way. Our choice. */
-    private static final long HANGS_NANOS = 100_000_000L;
+    public static final long HANGS_NANOS = 100_000_000L;
 
     private final List<Phase> phases = new ArrayList<>();
 
