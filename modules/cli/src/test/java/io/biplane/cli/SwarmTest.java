@@ -688,6 +688,11 @@ class SwarmTest {
                 .contains("with seed 1: found by no_lost_writes(kv)")
                 .contains("with seed 1: found by n# serves r# at #, but a write at # was");
         assertThat(files("a").get("summary.json")).contains("\"found_by\"");
+        assertThat(files("a").get("summary.html"))
+                .contains("found by an invariant of the cluster")
+                .doesNotContain("n# serves")
+                .containsSubsequence(
+                        ">Distributions</h2>", ">Worst seeds</h2>", "<dt>vacuous</dt>");
 
         Files.writeString(file, unchecked);
         Session blind = session("b");

@@ -11,7 +11,8 @@ final class ChangeTable {
     private ChangeTable() {}
 
     static void write(ChangeCoverage changes, StringBuilder html) {
-        html.append("<h2>State coverage</h2>\n<p>The number of runs with each state change: ");
+        html.append(
+                "<details><summary>State coverage</summary>\n<p>The number of runs with each state change: ");
         html.append("in total, and during each kind of fault. ");
         html.append(changes.pairs()).append(" of ");
         html.append(changes.runs().size() * changes.faults().size());
@@ -37,6 +38,7 @@ final class ChangeTable {
                     .collect(Collectors.joining("; ")));
             html.append(".</p>\n");
         }
+        html.append("</details>\n");
     }
 
     private static void cell(int runs, StringBuilder html) {

@@ -25,7 +25,7 @@ final class OutageTable {
             return;
         }
         html.append(
-                "<h2>Outages by phase</h2>\n<p>Runs by the longest time in which a load had no");
+                "<h3>Outages by phase</h3>\n<p>Runs by the longest time in which a load had no");
         html.append(
                 " answer. An outage counts in each phase with the part that lies there, and for");
         html.append(

@@ -1,6 +1,7 @@
 package io.biplane.report.swarm;
 
 import io.biplane.report.page.PageStyle;
+import io.biplane.report.picture.OutagePicture;
 import io.biplane.report.svg.Svg;
 import io.biplane.runner.swarm.BuggifyCoverage;
 import io.biplane.runner.swarm.Floors;
@@ -8,18 +9,22 @@ import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.Share;
+import io.biplane.runner.sweep.Sweep;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** {@code summary.html}: what was found, how much was tried, which runs to look at. */
+/** {@code summary.html}: the failures, the distributions and the worst seeds, then coverage. */
 final class SwarmPage {
     /** Runs to look at first. */
     static final int WORST_COUNT = 10;
 
     private static final int SEEDS_NAMED_MAX = 20;
+
+    /** A swarm of more files only links to their charts. */
+    private static final int CHARTS_MAX = 2;
 
     private final Swarm swarm;
     private final StringBuilder html = new StringBuilder(32_768);
@@ -32,16 +37,16 @@ final class SwarmPage {
         String title = "Swarm of " + swarm.runs().size() + " runs";
         html.append(PageStyle.begin(title, title));
         head(verdict, missed);
+        contents();
         failures();
+        distributions();
+        worst();
         verdicts();
         faults();
-        OutageTable.write(swarm, html);
         sometimes();
         ChangeTable.write(swarm.changes(), html);
         buggified();
         canaries();
-        worst();
-        files();
         return html.append("</main></body></html>\n").toString();
     }
 
@@ -79,26 +84,42 @@ final class SwarmPage {
         html.append("</a> · <a href=\"summary.json\">these figures as JSON</a></p>\n");
     }
 
+    private void contents() {
+        html.append("<nav>");
+        html.append(swarm.failures().isEmpty() ? "" : "<a href=\"#failures\">Failures</a>");
+        html.append(
+                "<a href=\"#distributions\">Distributions</a><a href=\"#worst\">Worst seeds</a>");
+        html.append("<a href=\"#verdicts\">What the verdicts mean</a>");
+        html.append("<a href=\"#coverage\">Coverage</a></nav>\n");
+    }
+
     private void failures() {
         Map<FailureClass, List<SwarmRun>> failures = swarm.failures();
         if (failures.isEmpty()) {
             return;
         }
-        html.append("<h2>Failures</h2>\n<div class=\"wide\"><table><tr><th>failure</th>");
+        html.append(
+                "<h2 id=\"failures\">Failures</h2>\n<div class=\"wide\"><table><tr><th>failure</th>");
         html.append(
                 "<th class=\"n\">runs</th><th>seeds</th><th>replay command of the first</th></tr>\n");
         failures.forEach(
                 (failure, runs) -> swarm.byFile(runs).forEach(own -> failure(failure, own)));
         html.append("</table></div>\n<p>Each failure was rerun in a separate process; its seed"
                 + " links to that report. ");
-        html.append("* The rerun diverged. This is a simulator bug. ");
-        html.append("? It was not rerun.</p>\n");
-        failures.forEach((failure, runs) -> shared("those that failed " + failure, runs));
+        List<String> marks = failures.values().stream()
+                .flatMap(List::stream)
+                .map(SwarmPage::mark)
+                .toList();
+        html.append(marks.contains("*") ? "* The rerun diverged. This is a simulator bug. " : "");
+        html.append(marks.contains("?") ? "? It was not rerun." : "").append("</p>\n");
+        failures.forEach((failure, runs) ->
+                shared("those that failed " + FailureWords.of(failure, runs), runs));
     }
 
     private void failure(FailureClass failure, List<SwarmRun> runs) {
         html.append("<tr><td class=\"broken\">")
-                .append(Svg.escape(swarm.prefixOf(swarm.file(runs.get(0))) + failure));
+                .append(Svg.escape(
+                        swarm.prefixOf(swarm.file(runs.get(0))) + FailureWords.of(failure, runs)));
         String variants = runs.stream()
                 .flatMap(run -> run.brokenVariants().stream())
                 .distinct()
@@ -106,7 +127,8 @@ final class SwarmPage {
         html.append(variants.isEmpty() ? "" : Svg.escape(", with " + variants));
         Swarm.alsoBroken(runs)
                 .forEach((other, count) -> html.append("<br>")
-                        .append(Svg.escape("also failed, in " + count + ": " + other)));
+                        .append(Svg.escape(
+                                "also failed, in " + count + ": " + FailureWords.of(other, runs))));
         html.append("</td><td class=\"n\">").append(runs.size()).append("</td><td>");
         html.append(runs.stream()
                 .limit(SEEDS_NAMED_MAX)
@@ -139,21 +161,45 @@ final class SwarmPage {
     }
 
     private void verdicts() {
-        html.append("<h2>Verdicts</h2>\n<table><tr><th>verdict</th><th class=\"n\">runs");
+        html.append("<h2 id=\"verdicts\">Verdicts</h2>\n<dl>");
+        for (SwarmRun.Verdict verdict : SwarmRun.Verdict.values()) {
+            html.append("<dt>").append(word(verdict)).append("</dt><dd>");
+            html.append(meaning(verdict)).append("</dd>");
+        }
+        html.append("</dl>\n<div class=\"wide\"><table><tr><th>verdict</th><th class=\"n\">runs");
         html.append("</th><th>estimated share of all seeds, with 95% confidence</th></tr>\n");
         for (SwarmRun.Verdict verdict : SwarmRun.Verdict.values()) {
-            row(RunLines.word(verdict).replace('_', ' '), swarm.share(verdict));
+            row(word(verdict), swarm.share(verdict));
         }
         row("every load served after the last fault", Floors.served(swarm));
         if (swarm.repeated().total() > 0) {
             row("the same in another process", swarm.repeated());
         }
-        html.append("</table>\n");
+        html.append("</table></div>\n");
         if (swarm.exploring() > 0) {
             html.append("<p>").append(swarm.exploring());
             html.append(" runs reused the choices of earlier runs that reached new ");
             html.append("coverage, so the shares describe only this swarm.</p>\n");
         }
+    }
+
+    private static String word(SwarmRun.Verdict verdict) {
+        return RunLines.word(verdict).replace('_', ' ');
+    }
+
+    private static String meaning(SwarmRun.Verdict verdict) {
+        return switch (verdict) {
+            case HELD ->
+                "The run passed, a fault took effect (if the file has any), and operations were"
+                        + " acknowledged.";
+            case VACUOUS ->
+                "Nothing failed, but the run shows nothing: no fault took effect, or no operation"
+                        + " was acknowledged.";
+            case RAN_OUT ->
+                "Undecided: <code>--seed-budget</code> ended the run, or a check or threshold was"
+                        + " inconclusive.";
+            case BROKEN -> "A check, threshold or invariant failed.";
+        };
     }
 
     private void row(String name, Share share) {
@@ -164,15 +210,15 @@ final class SwarmPage {
 
     private void faults() {
         html.append(
-                "<h2>Faults that took effect</h2>\n<table><tr><th>fault</th><th class=\"n\">times");
-        html.append("</th><th class=\"n\">a run</th></tr>\n");
+                "<h2 id=\"coverage\">Faults that took effect</h2>\n<div class=\"wide\"><table><tr><th>fault</th><th class=\"n\">times");
+        html.append("</th><th class=\"n\">per run</th></tr>\n");
         int total = 0;
         for (Map.Entry<String, Integer> fault : swarm.faults().entrySet()) {
             fault(fault.getKey(), fault.getValue(), swarm.runsWith(fault.getKey()));
             total += fault.getValue();
         }
         fault("all", total, swarm.runs().size());
-        html.append("</table>\n");
+        html.append("</table></div>\n");
         named("Steps that never fired", swarm.neverFired());
         named("Decisions that no seed used", swarm.neverTaken());
     }
@@ -196,12 +242,12 @@ final class SwarmPage {
             return;
         }
         html.append(
-                "<h2>Coverage of 'sometimes' events</h2>\n<table><tr><th></th><th class=\"n\">runs");
+                "<h2>Coverage of 'sometimes' events</h2>\n<div class=\"wide\"><table><tr><th></th><th class=\"n\">runs");
         html.append("</th><th>estimated share of all seeds, with 95% confidence</th></tr>\n");
         for (Swarm.Sometimes some : swarm.sometimes()) {
             row(swarm.nameOf(some.file()) + ": " + some.what(), some.share());
         }
-        html.append("</table>\n");
+        html.append("</table></div>\n");
     }
 
     private void buggified() {
@@ -209,8 +255,9 @@ final class SwarmPage {
             return;
         }
         html.append(
-                "<h2>Buggify points</h2>\n<p>Points of the cluster's code (<code>buggify</code>");
-        html.append(") that were active in some runs.</p>\n<table><tr><th>point</th><th>what ");
+                "<details><summary>Buggify points</summary>\n<p>Points of the cluster's code (<code>buggify</code>");
+        html.append(
+                ") that were active in some runs.</p>\n<div class=\"wide\"><table><tr><th>point</th><th>what ");
         html.append(
                 "happens there</th><th class=\"n\">active in runs</th><th class=\"n\">fired in");
         html.append("</th><th class=\"n\">times</th></tr>\n");
@@ -220,28 +267,35 @@ final class SwarmPage {
             html.append(each.active()).append("</td><td class=\"n\">").append(each.reached());
             html.append("</td><td class=\"n\">").append(each.fired()).append("</td></tr>\n");
         }
-        html.append("</table>\n");
+        html.append("</table></div></details>\n");
     }
 
     private void canaries() {
         if (swarm.canaries().isEmpty()) {
             return;
         }
-        html.append("<h2>Canaries</h2>\n<p>Each is a passing run, repeated with an injected ");
+        html.append(
+                "<details><summary>Canaries</summary>\n<p>Each is a passing run, repeated with an injected ");
         html.append("violation to confirm that the checkers detect it.</p><ul>");
         swarm.canaries()
-                .forEach(canary ->
-                        html.append("<li>").append(Svg.escape(canary.words())).append("</li>"));
-        html.append("</ul>\n");
+                .forEach(canary -> html.append("<li>")
+                        .append(Svg.escape(FailureWords.of(canary)))
+                        .append("</li>"));
+        html.append("</ul></details>\n");
     }
 
     private void worst() {
         html.append(
-                "<h2>Runs to look at first</h2>\n<div class=\"wide\"><table><tr><th>verdict</th>");
+                "<h2 id=\"worst\">Worst seeds</h2>\n<div class=\"wide\"><table><tr><th class=\"n\">seed</th><th>verdict</th>");
         html.append(
                 "<th class=\"n\">longest outage</th><th>faults</th><th>replay command</th></tr>\n");
         for (SwarmRun run : swarm.worst(WORST_COUNT)) {
-            html.append("<tr><td>").append(RunLines.word(run.verdict()).replace('_', ' '));
+            html.append("<tr><td class=\"n\">");
+            html.append(
+                    run.verdict() == SwarmRun.Verdict.BROKEN
+                            ? linked(run)
+                            : String.valueOf(run.seed()));
+            html.append("</td><td>").append(word(run.verdict()));
             html.append("</td><td class=\"n\">");
             html.append(run.run()
                     .filter(whole -> !whole.isStopped())
@@ -275,13 +329,21 @@ final class SwarmPage {
         }
     }
 
-    private void files() {
-        html.append("<h2>Distributions of all measures</h2>\n<ul>");
+    private void distributions() {
+        html.append("<h2 id=\"distributions\">Distributions</h2>\n");
         for (int i = 0; i < swarm.files().size(); i++) {
-            html.append("<li><a href=\"").append(Svg.href(SwarmFiles.folderOf(swarm, i)));
-            html.append("/summary.html\">");
-            html.append(Svg.escape(swarm.files().get(i).path())).append("</a></li>");
+            Sweep sweep = swarm.sweep(swarm.files().get(i));
+            if (sweep.runs().isEmpty()) {
+                continue;
+            }
+            html.append("<p><a href=\"").append(Svg.href(SwarmFiles.folderOf(swarm, i)));
+            html.append("/summary.html\">All measures of ");
+            html.append(Svg.escape(swarm.files().get(i).path())).append("</a></p>\n");
+            if (swarm.files().size() <= CHARTS_MAX
+                    && sweep.runs().stream().anyMatch(run -> run.outageNanos() > 0)) {
+                html.append(PageStyle.chart(OutagePicture.draw(sweep)));
+            }
         }
-        html.append("</ul>\n");
+        OutageTable.write(swarm, html);
     }
 }
