@@ -61,7 +61,8 @@ class ApplicationFaultsTest {
                                 + ".*COMMIT -> committed; connection reset before the reply")
                 .doesNotContain("fail_commit", "drop_connection");
         assertThat(Files.readString(launched.attached().get(0).resolve("report.html")))
-                .contains("lose_commit_reply on connection");
+                .contains("lose_commit_reply on connection")
+                .containsPattern("and the application saw \\d+ errors? in \\d+ transactions");
 
         String only = part("-Dbiplane.only='(.*)'", failure);
         assertThat(failure(launch(

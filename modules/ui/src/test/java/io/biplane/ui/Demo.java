@@ -10,6 +10,7 @@ import io.biplane.search.process.Timings;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
@@ -51,9 +52,28 @@ final class Demo implements AutoCloseable {
                 "18600",
                 "--console-port",
                 String.valueOf(consolePort)));
+        CliEnvironment environment = environment(home, new PipedInputStream(keyboard), printed);
+        command = new Thread(
+                () -> exitCode = BiplaneCommand.execute(environment, all.toArray(new String[0])));
+        command.setDaemon(true);
+        command.start();
+        await("Console: " + Pattern.quote(url("/")));
+    }
+
+    /** Runs a command without a console to its end. It must succeed. */
+    static void run(Path home, String... arguments) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        CliEnvironment environment = environment(home, InputStream.nullInputStream(), printed);
+        if (BiplaneCommand.execute(environment, arguments) != 0) {
+            throw new AssertionError(printed.toString(UTF_8));
+        }
+    }
+
+    private static CliEnvironment environment(
+            Path home, InputStream in, ByteArrayOutputStream printed) {
         PrintStream out = new PrintStream(printed, true, UTF_8);
-        CliEnvironment environment = new CliEnvironment(
-                new PipedInputStream(keyboard),
+        return new CliEnvironment(
+                in,
                 out,
                 out,
                 Map.of("HOME", home.toString()),
@@ -62,11 +82,6 @@ final class Demo implements AutoCloseable {
                 System::nanoTime,
                 () -> ScenarioEngine.installed().orElseThrow(),
                 new Timings(System::nanoTime, () -> 0));
-        command = new Thread(
-                () -> exitCode = BiplaneCommand.execute(environment, all.toArray(new String[0])));
-        command.setDaemon(true);
-        command.start();
-        await("Console: " + Pattern.quote(url("/")));
     }
 
     /** An address at the console's own port. */

@@ -13,12 +13,15 @@ import org.openqa.selenium.WindowType;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Logins, scoping and the prompt, in one demo of nine nodes. */
+/** Logins, scoping and the prompt, in one demo of nine nodes; and the report of a run. */
 @Timeout(300)
 class PagesTest extends BrowserTest {
     private static final String MARKUP = "<img src=x onerror=document.title=1>";
 
     private static Demo demo;
+
+    @TempDir
+    private Path store;
 
     @BeforeAll
     static void start(@TempDir Path home) throws Exception {
@@ -56,6 +59,36 @@ class PagesTest extends BrowserTest {
     private String refusal(String query) {
         browser.open(demo.url("/?" + query));
         return browser.find("#refusal").getText();
+    }
+
+    @Test
+    void when_itsFoldsAreClosed_then_theDrainsReportIsShort_and_itsTablesFitOrSayThatTheyScroll() {
+        // A third of the load gives a page with the same rows and charts.
+        Demo.run(
+                store,
+                "run",
+                "../../scenarios/operations/drain.yaml",
+                "--max-rate=100",
+                "-o",
+                store.toString());
+        browser.open(store.resolve("latest/report.html").toUri().toString());
+
+        browser.resize(1280, 720);
+        assertThat(browser.find("body").getRect().getHeight()).isBetween(1000, 3000);
+        assertThat(browser.find("#latency").getRect().getY()).isLessThan(500);
+
+        browser.resize(390, 720);
+        browser.driver()
+                .executeScript("document.querySelectorAll('details').forEach(d => d.open = true)");
+        browser.await(
+                "a hint on exactly the tables that scroll",
+                () -> browser.driver().executeScript("""
+                        return document.documentElement.scrollWidth <= innerWidth
+                          && [...document.querySelectorAll('.wide')].every(box =>
+                            box.scrollWidth > box.clientWidth === (getComputedStyle(box, '::before').height !== '0px'));
+                        """),
+                Boolean.TRUE::equals);
+        browser.resize(1280, 720);
     }
 
     @Test

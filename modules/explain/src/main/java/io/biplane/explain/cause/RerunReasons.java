@@ -39,7 +39,7 @@ final class RerunReasons {
         chain.add(new Cause(
                 Kind.FLOW,
                 first.atNanos(),
-                "a flow failed (" + first.error() + "), so the query ran again on its gateway "
+                failure(first.error()) + ", so the query ran again on its gateway "
                         + first.gateway() + " alone, one range after another"
                         + (reruns.size() == 1
                                 ? ""
@@ -53,5 +53,15 @@ final class RerunReasons {
                 .map(FaultWindows::cause)
                 .ifPresent(chain::add);
         return chain;
+    }
+
+    /** The two usual errors in words; their own texts name internals. */
+    private static String failure(String error) {
+        if (error.contains("the registry is draining")) {
+            return "a draining SQL server refused its part of a distributed query";
+        }
+        return error.contains("ReadWithinUncertaintyInterval")
+                ? "a part of a distributed query read a value within its clock uncertainty"
+                : "a flow failed (" + error + ")";
     }
 }

@@ -6,6 +6,7 @@ import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.model.WorkloadSpec;
+import io.biplane.testbed.detail.ConnectionLane;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
@@ -20,7 +21,7 @@ import java.util.function.LongFunction;
  * The opening words of a summary and of a report: the step that did the most harm and its duration,
  * the clients' errors, and the worst latency per variant.
  *
- * <p>For example: "Drained n3 in 2.2 s with no errors. Full scans peaked at 49 ms with
+ * <p>For example: "Drained n3 in 2.2 s with no errors. Span queries peaked at 49 ms with
  * virtualization and 8 ms without." The step is that of the first variant. Errors and latencies are
  * those of the whole run, as {@link ClientFigures} counts them.
  */
@@ -88,7 +89,7 @@ public final class Headline {
                 .flatMap(variant -> variant.traffic().operations().stream())
                 .anyMatch(total -> total.ok() + total.errors() > 0);
         if (!hasOperations) {
-            return " with no client operations";
+            return transactions();
         }
         List<Value> errors = result.variants().stream()
                 .map(variant -> new Value(
@@ -101,6 +102,22 @@ public final class Headline {
         return errors.stream().allMatch(value -> value.amount() == 0)
                 ? " with no errors"
                 : " and clients saw " + perVariant(errors, Headline::errorCount);
+    }
+
+    /** A JDBC test's application is a client too, though it belongs to no load. */
+    private String transactions() {
+        List<ConnectionLane> lanes = result.variants().stream()
+                .flatMap(variant -> variant.details().connections().stream())
+                .toList();
+        long count =
+                lanes.stream().mapToLong(lane -> lane.transactions().size()).sum();
+        if (count == 0) {
+            return " with no client operations";
+        }
+        return " and the application saw "
+                + errorCount(
+                        lanes.stream().mapToLong(lane -> lane.errors().size()).sum()) + " in "
+                + count + (count == 1 ? " transaction" : " transactions");
     }
 
     private static String errorCount(long count) {
@@ -139,7 +156,7 @@ public final class Headline {
             case "transfer" -> "Transfers";
             default ->
                 isKv && sample.operation().equals("span")
-                        ? "Full scans"
+                        ? "Span queries"
                         : "\"" + sample.operation() + "\" operations";
         };
         return scenario.loads().size() > 1 ? name + " of load " + sample.load() : name;

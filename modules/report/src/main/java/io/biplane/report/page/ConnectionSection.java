@@ -24,13 +24,6 @@ final class ConnectionSection {
 
     private ConnectionSection() {}
 
-    /** Whether the application is the only client, so that the latency chart would be empty. */
-    static boolean replacesLatency(RunResult result) {
-        return result.header().first().loads().isEmpty()
-                && result.variants().stream()
-                        .anyMatch(variant -> !variant.details().connections().isEmpty());
-    }
-
     static void write(RunResult result, Html html) {
         List<VariantResult> variants = result.variants().stream()
                 .filter(variant -> !variant.details().connections().isEmpty())

@@ -1,10 +1,13 @@
 package io.biplane.report.page;
 
+import io.biplane.report.outline.Durations;
+import io.biplane.report.outline.Unmet;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.expect.Scope;
 import io.biplane.testbed.result.Outcome;
 
 import java.util.ArrayList;
@@ -16,14 +19,14 @@ import java.util.OptionalLong;
 
 /**
  * What the scenario expects and what was seen: a row an expectation, a column a variant. What is
- * broken comes first.
+ * broken comes first. The table is folded if everything passed.
  */
 final class ExpectationTable {
     private final List<VariantResult> variants;
     /** By expectation as written; one entry a variant, null where it does not apply. */
     private final Map<String, Seen[]> rows = new LinkedHashMap<>();
 
-    private record Seen(Outcome outcome, String words, OptionalLong atNanos) {}
+    private record Seen(Outcome outcome, String words, OptionalLong atNanos, String window) {}
 
     private ExpectationTable(List<VariantResult> variants) {
         this.variants = variants;
@@ -34,12 +37,21 @@ final class ExpectationTable {
         for (int i = 0; i < result.variants().size(); i++) {
             table.read(result.variants().get(i), i);
         }
-        table.write(html);
+        if (table.rows.isEmpty()) {
+            html.raw("<p>None was checked.</p>\n");
+        } else if (table.rows.values().stream().anyMatch(ExpectationTable::isTrouble)) {
+            table.write(html);
+        } else {
+            html.folded(Unmet.tally(result), () -> table.write(html));
+        }
     }
 
     private void read(VariantResult variant, int column) {
         for (CheckResult check : variant.findings().checks()) {
-            add(check.name(), column, new Seen(check.outcome(), check.detail(), check.atNanos()));
+            add(
+                    check.name(),
+                    column,
+                    new Seen(check.outcome(), check.detail(), check.atNanos(), ""));
         }
         for (ThresholdResult threshold : variant.findings().thresholds()) {
             String text = threshold.threshold().text();
@@ -47,8 +59,28 @@ final class ExpectationTable {
             add(
                     isNamed ? text : text + " (" + threshold.step() + ")",
                     column,
-                    new Seen(threshold.outcome(), threshold.measured(), threshold.atNanos()));
+                    new Seen(
+                            threshold.outcome(),
+                            threshold.measured(),
+                            threshold.atNanos(),
+                            window(threshold)));
         }
+    }
+
+    /** The time that a threshold measures; empty if that is the whole run. */
+    private static String window(ThresholdResult result) {
+        if (result.untilNanos() <= result.fromNanos()) {
+            return "";
+        }
+        String times = "measured from " + Durations.seconds(result.fromNanos()) + " to "
+                + Durations.seconds(result.untilNanos());
+        return switch (result.threshold().scope().window()) {
+            case Scope.Whole _ -> "";
+            case Scope.Within within ->
+                times + ", which leaves out the step and the "
+                        + Durations.rounded(within.limitNanos()) + " after it";
+            default -> times;
+        };
     }
 
     private void add(String expected, int column, Seen seen) {
@@ -103,7 +135,11 @@ final class ExpectationTable {
                 ? ", at " + TimeAxis.seconds(seen.atNanos().getAsLong())
                 : "";
         String css = " class=\"" + seen.outcome().name().toLowerCase(Locale.ROOT) + "\"";
-        html.element("td", css, sign(seen.outcome()) + " " + seen.words() + at);
+        html.raw("<td" + css + ">").words(sign(seen.outcome()) + " " + seen.words() + at);
+        if (!seen.window().isEmpty()) {
+            html.element("div", " class=\"meta\"", seen.window());
+        }
+        html.raw("</td>");
     }
 
     /** Sign of an outcome: ✓ held, ✗ broken, ? not decided. */

@@ -41,10 +41,11 @@ final class Html {
         return raw("</a>");
     }
 
-    /** A picture under a line that opens it. */
-    Html folded(String summary, String picture) {
+    /** Whatever {@code content} writes, under a line that opens it. */
+    Html folded(String summary, Runnable content) {
         raw("<details><summary>").words(summary).raw("</summary>\n");
-        return chart(picture).raw("</details>\n");
+        content.run();
+        return raw("</details>\n");
     }
 
     /** A chart that keeps its text size on a narrow screen, and scrolls sideways there. */

@@ -5,6 +5,9 @@ import io.biplane.report.svg.Svg;
 /**
  * The pages' style sheet: light or dark as the reader's system is, narrow screens, paper. Where
  * style sheets are blocked, the page is plain HTML on white.
+ *
+ * <p>A table in {@code .wide} says that it scrolls. A scroll timeline is active only while its box
+ * overflows, so that takes no script. Browsers without one show the hint on every narrow screen.
  */
 public final class PageStyle {
     private PageStyle() {}
@@ -19,24 +22,32 @@ public final class PageStyle {
             body{margin:0;font:15px/1.45 Helvetica,Arial,sans-serif;color:var(--ink);background:var(--ground)}
             main{max-width:1120px;margin:0 auto;padding:16px 20px 60px}
             h1{font-size:26px;line-height:1.2;margin:4px 0 10px}
-            h2{font-size:20px;margin:38px 0 8px;border-bottom:1px solid var(--rule);padding-bottom:4px}
-            h3{font-size:16px;margin:22px 0 4px}
+            h2{font-size:20px;margin:28px 0 8px;border-bottom:1px solid var(--rule);padding-bottom:4px}
+            h3{font-size:16px;margin:16px 0 4px}
             p,ul,dl{max-width:860px}a{color:var(--link)}dt{font-weight:bold;margin-top:8px}dd{margin:0 0 0 18px}
-            nav a{margin-right:16px;white-space:nowrap}nav{margin:10px 0 0;display:flex;flex-wrap:wrap}
+            nav a{margin-right:16px;white-space:nowrap}nav{margin:10px 0;padding:6px 14px;border-radius:6px;background:var(--raised);display:flex;flex-wrap:wrap}
             code{font:13px/1.4 ui-monospace,Menlo,Consolas,monospace;background:var(--raised);padding:1px 5px;border-radius:3px;
             overflow-wrap:anywhere}
             .wide,.chart{overflow-x:auto}svg{display:block;max-width:1120px}.chart svg{min-width:900px}
-            .headline{font-size:18px;margin:8px 0 12px}p{overflow-wrap:anywhere}.why{margin:2px 0 14px}
+            .lead svg{max-width:960px}.answer p,.answer ul{max-width:none;margin:6px 0}
+            .parts{display:flex;gap:1px;max-width:960px;height:14px}.parts span{min-width:2px}
+            .answer .legend{display:flex;flex-wrap:wrap;gap:0 18px;padding:0;list-style:none;font-size:14px}
+            .legend span{display:inline-block;width:10px;height:10px;margin-right:5px}
+            .wide::before{content:"Scroll sideways for all columns →";display:none;position:sticky;left:0;color:var(--pale);font-size:12px}
+            @media screen and (max-width:760px){.wide::before{display:block}}
+            @supports(animation-timeline:scroll()){@keyframes overflowing{from,to{height:18px}}
+            .wide::before{display:block;height:0;overflow:hidden;animation:overflowing linear both;animation-timeline:scroll(nearest inline)}}
+            .headline{font-size:18px;max-width:none;margin:8px 0 12px}p{overflow-wrap:anywhere}.why{margin:2px 0 14px}
             table{border-collapse:collapse;font-size:14px;margin:6px 0}
             th,td{padding:3px 9px;text-align:left;border-bottom:1px solid var(--rule);vertical-align:top}th{background:var(--raised)}
             td.n,th.n{text-align:right;font-variant-numeric:tabular-nums;white-space:nowrap}.group{border-left:2px solid #9fb3c8}
             .bad,td.broken{color:var(--bad-ink);font-weight:bold}td.unknown{color:var(--doubt-ink);font-weight:bold}
-            td.felt{background:var(--felt)}td.errors{background:var(--bad)}
+            td:has(>code){min-width:170px}td.felt{background:var(--felt)}td.errors{background:var(--bad)}
             tr.timeline td{background:var(--raised);font-weight:bold}tr.clients td{color:var(--bad-ink)}
-            .verdict{padding:10px 14px;border-radius:6px;font-size:17px;background:var(--good);color:var(--good-ink)}
+            .verdict{margin:10px 0;max-width:none;padding:8px 14px;border-radius:6px;font-size:17px;background:var(--good);color:var(--good-ink)}
             .verdict.failed{background:var(--bad);color:var(--bad-ink)}
             .verdict.inconclusive,.verdict.interrupted{background:var(--doubt);color:var(--doubt-ink)}
-            .meta{color:var(--pale);font-size:13px}summary{cursor:pointer;margin:6px 0;color:var(--link)}
+            .meta{color:var(--pale);font-size:13px}details details{margin-left:16px}summary{cursor:pointer;margin:6px 0;color:var(--link)}
             @media(prefers-color-scheme:dark){:root{--ink:#d9e2ec;--pale:#9fb3c8;--ground:#14181d;--rule:#33404d;--raised:#1f262e;
             --good:#0f3d22;--good-ink:#b5efc4;--bad:#4d1030;--bad-ink:#ff9fc9;--doubt:#4a3800;--doubt-ink:#ffe08a;--felt:#5a3a10;--link:#8ec5ff}
             svg{filter:invert(.91) hue-rotate(180deg)}}

@@ -23,7 +23,7 @@ final class PhaseTable {
     /** A quantile stands out when it is of at least so many operations. */
     private static final long COUNT_MIN = 10;
     /** Longer tables show what stands out only, the rest on request. */
-    private static final int PHASES_MAX = 9;
+    private static final int PHASES_MAX = 5;
 
     private static final String FELT = " felt";
     private static final String ERRORS = " errors";

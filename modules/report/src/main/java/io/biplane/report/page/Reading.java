@@ -12,7 +12,19 @@ final class Reading {
     private Reading() {}
 
     static void write(RunResult result, Html html) {
-        html.heading("reading", "How to read this page").raw("<dl>\n");
+        html.heading("reading", "Terms");
+        html.folded("How to read this page", () -> terms(result, html));
+        html.raw("<p class=\"meta\">seed ");
+        html.words(String.valueOf(result.header().first().seed())).raw(" · build ");
+        html.words(result.header().buildId());
+        for (VariantResult variant : result.variants()) {
+            html.raw(" · digest ").words(variant.trace().digest());
+        }
+        html.raw("</p>\n");
+    }
+
+    private static void terms(RunResult result, Html html) {
+        html.raw("<dl>\n");
         word(
                 html,
                 "Time",
@@ -29,6 +41,7 @@ final class Reading {
                 "ok, unknown, failed",
                 "A failed operation certainly had no effect. An unknown one may have had an"
                         + " effect, but its client got no confirmation. Both count as errors.");
+        word(html, "span", "A query of a kv load that scans its whole table.");
         word(
                 html,
                 "Grey bands",
@@ -57,13 +70,7 @@ final class Reading {
             }
         }
         causes.forEach((title, explanation) -> word(html, title, explanation));
-        html.raw("</dl>\n<p class=\"meta\">seed ");
-        html.words(String.valueOf(result.header().first().seed())).raw(" · build ");
-        html.words(result.header().buildId());
-        for (VariantResult variant : result.variants()) {
-            html.raw(" · digest ").words(variant.trace().digest());
-        }
-        html.raw("</p>\n");
+        html.raw("</dl>\n");
     }
 
     private static void word(Html html, String word, String explanation) {

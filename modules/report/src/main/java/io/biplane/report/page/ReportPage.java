@@ -16,56 +16,106 @@ import io.biplane.testbed.result.StreamCourse;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The report page as it grows, from the verdict to the small print. */
+/** The report page: the verdict, the outage and the main chart first, and internals in folds. */
 final class ReportPage {
     private final RunResult result;
     private final Html html = new Html();
+    /** By the label of the variant. */
+    private final Map<String, List<Story.Line>> stories = new TreeMap<>();
 
     ReportPage(RunResult result) {
         this.result = result;
     }
 
     String render() {
-        head();
+        html.raw(PageStyle.begin(title(), title()));
         verdict();
-        Glance.write(result, html);
-        streams();
-        if (!ConnectionSection.replacesLatency(result)) {
+        contents();
+        Impact.write(result, html);
+        if (hasOperations()) {
             latency();
+            Glance.write(result, html);
         }
         ConnectionSection.write(result, html);
+        html.element("p", "", result.header().first().heading().description()).raw("\n");
+        streams();
         stories();
-        NextSteps.write(result, html);
-        html.heading("phases", "Latency and errors per phase");
-        html.raw("<p>Milliseconds. Coloured: at least twice as slow as before the first step, or ");
-        html.raw("errors.</p>\n");
-        PhaseTable.write(result.variants(), html);
-        result.variants().forEach(variant -> ErrorTable.write(variant, html));
-        html.heading("expectations", "Expectations");
-        ExpectationTable.write(result, html);
-        MissedSteps.write(result, html);
-        for (VariantResult variant : result.variants()) {
-            VariantSection.write(result, variant, html);
+        expectations();
+        if (hasOperations()) {
+            html.heading("phases", "Latency and errors per phase");
+            html.raw("<p>Milliseconds. Coloured: at least twice as slow as before the first step,");
+            html.raw(" or errors.</p>\n");
+            PhaseTable.write(result.variants(), html);
+            result.variants().forEach(variant -> ErrorTable.write(variant, html));
         }
+        NextSteps.write(result, html);
+        html.heading("details", "Details");
+        result.variants().forEach(variant -> VariantSection.write(result, variant, html));
         Reading.write(result, html);
         return html.raw("</main></body></html>\n").toString();
     }
 
+    private boolean hasOperations() {
+        return result.variants().stream()
+                .anyMatch(variant -> !variant.traffic().operations().isEmpty());
+    }
+
+    private boolean hasStories() {
+        return result.variants().stream().anyMatch(variant -> !story(variant).isEmpty());
+    }
+
+    private List<Story.Line> story(VariantResult variant) {
+        return stories.computeIfAbsent(variant.variant().label(), _ -> Story.of(variant));
+    }
+
+    private void contents() {
+        html.raw("<nav>");
+        if (result.variants().stream()
+                .anyMatch(one -> !one.details().connections().isEmpty())) {
+            html.link("#connections", "Connections");
+        }
+        if (!result.header().first().streams().isEmpty()) {
+            html.link("#replication", "Replication");
+        }
+        if (hasRestores()) {
+            html.link("#restores", "Restores");
+        }
+        if (hasStories()) {
+            html.link("#story", "What happened");
+        }
+        html.link("#expectations", "Expectations");
+        if (hasOperations()) {
+            html.link("#phases", "Phases");
+        }
+        html.link("#next", "What to do next").link("#details", "Details");
+        html.link("#reading", "Terms").raw("</nav>\n");
+    }
+
     private void latency() {
         List<VariantResult> variants = result.variants();
-        if (result.header().first().mayMoveClients()) {
-            html.heading("latency", "Latency");
-        }
-        if (!variants.isEmpty()) {
-            html.fittedChart(
-                    TimeAxis.of(variants),
-                    axis -> variants.size() > 1
-                            ? ComparePicture.draw(variants, axis)
-                            : LatencyPicture.draw(variants.get(0), variants, axis));
-        }
+        html.raw("<div class=\"lead\" id=\"latency\">");
+        html.fittedChart(
+                TimeAxis.of(variants),
+                axis -> variants.size() > 1
+                        ? ComparePicture.draw(variants, axis)
+                        : LatencyPicture.draw(variants.getFirst(), variants, axis));
+        html.raw("</div>\n");
+    }
+
+    private void expectations() {
+        html.heading("expectations", "Expectations");
+        ExpectationTable.write(result, html);
+        MissedSteps.write(result, html);
+    }
+
+    private boolean hasRestores() {
+        return result.variants().stream()
+                .anyMatch(one -> !one.course().restores().isEmpty());
     }
 
     private void streams() {
@@ -79,12 +129,14 @@ final class ReportPage {
                 }
                 StreamWords.of(stream)
                         .forEach(text -> html.element("p", "", text).raw("\n"));
-                html.fittedChart(
-                        TimeAxis.of(result.variants()),
-                        axis -> LagPicture.draw(variant, stream, axis));
+                if (stream.legs().stream().anyMatch(leg -> !leg.lag().isEmpty())) {
+                    html.fittedChart(
+                            TimeAxis.of(result.variants()),
+                            axis -> LagPicture.draw(variant, stream, axis));
+                }
             }
         }
-        if (result.variants().stream().anyMatch(one -> !one.course().restores().isEmpty())) {
+        if (hasRestores()) {
             html.heading("restores", "Restores");
         }
         for (VariantResult variant : result.variants()) {
@@ -96,9 +148,8 @@ final class ReportPage {
         }
     }
 
-    private void head() {
-        String title = Svg.escape(result.header().first().heading().title());
-        html.raw(PageStyle.begin(title, title));
+    private String title() {
+        return Svg.escape(result.header().first().heading().title());
     }
 
     private void verdict() {
@@ -107,15 +158,6 @@ final class ReportPage {
         html.raw("<p class=\"verdict ").raw(word.toLowerCase(Locale.ROOT)).raw("\"><b>");
         html.raw(sign()).raw(" ").raw(word).raw("</b> ").raw(inWords()).raw("</p>\n");
         unmet();
-        html.element("p", "", result.header().first().heading().description());
-        html.raw(
-                "\n<nav><a href=\"#story\">What happened</a><a href=\"#next\">What to do next</a>");
-        html.raw("<a href=\"#phases\">Phases</a><a href=\"#expectations\">Expectations</a>");
-        for (VariantResult variant : result.variants()) {
-            String label = variant.variant().label();
-            html.link("#" + VariantSection.id(variant), label.isEmpty() ? "Pictures" : label);
-        }
-        html.raw("<a href=\"#reading\">How to read this page</a></nav>\n");
     }
 
     private String sign() {
@@ -159,13 +201,16 @@ final class ReportPage {
     }
 
     private void stories() {
+        if (!hasStories()) {
+            return;
+        }
         html.heading("story", "What happened");
         for (VariantResult variant : result.variants()) {
             if (!variant.variant().label().isEmpty()) {
                 html.element("h3", "", variant.variant().label()).raw("\n");
             }
             html.raw("<div class=\"wide\"><table cellpadding=\"3\">\n");
-            for (Story.Line line : Story.of(variant)) {
+            for (Story.Line line : story(variant)) {
                 html.raw("<tr class=\"").raw(line.voice().word()).raw("\"><td nowrap class=\"n\">");
                 html.raw(TimeAxis.seconds(line.atNanos())).raw("</td><td>");
                 html.raw(line.voice().word()).raw("</td>");

@@ -129,13 +129,16 @@ final class Story {
 
     /** A fault that ends processes is over when they serve again, long after they are started. */
     private String lasted(FaultWindow step) {
-        String healed = step.healedNanos().isPresent()
-                ? ", healed after " + length(step.healedNanos().getAsLong() - step.fromNanos())
-                : "";
-        if (step.untilNanos().isPresent()) {
-            return healed + ", over after " + length(endOf(step) - step.fromNanos());
+        Optional<String> whole = step.untilNanos().isPresent()
+                ? Optional.of(length(endOf(step) - step.fromNanos()))
+                : Optional.empty();
+        if (step.healedNanos().isEmpty()) {
+            return whole.map(length -> ", over after " + length).orElse(", until the end");
         }
-        return healed.isEmpty() ? ", until the end" : healed + "; a node is not back by the end";
+        return ", healed after " + length(step.healedNanos().getAsLong() - step.fromNanos())
+                + whole.map(length -> "; its nodes then start up, and serve again " + length
+                                + " after the fault began")
+                        .orElse("; a node is not back by the end");
     }
 
     /**
@@ -395,20 +398,42 @@ final class Story {
         return gaps;
     }
 
+    /** Names the range that matters most to clients; a system range may be unserved for longer. */
     private void tell(List<Gap> together, String nobody) {
-        Gap longest =
-                together.stream().max(Comparator.comparingLong(Gap::nanos)).orElseThrow();
-        String who = longest.next().isEmpty()
+        Gap named = together.stream()
+                .max(Comparator.comparing(this::isAwaited)
+                        .thenComparing(this::isOfLoad)
+                        .thenComparingLong(Gap::nanos))
+                .orElseThrow();
+        String who = named.next().isEmpty()
                 ? ", to the end of the run"
-                : ", until " + longest.next() + " does at "
-                        + TimeAxis.seconds(longest.untilNanos());
-        String what = together.size() == 1
-                ? longest.subject()
-                : together.size() + " ranges, longest " + longest.subject();
+                : ", until " + named.next() + " does at " + TimeAxis.seconds(named.untilNanos());
+        int count = together.size() - 1;
+        String others = together.stream()
+                .filter(gap -> !gap.equals(named))
+                .max(Comparator.comparingLong(Gap::nanos))
+                .map(gap -> count == 1
+                        ? "; likewise " + gap.subject() + " for " + length(gap.nanos())
+                        : "; likewise " + count + " other ranges, for up to " + length(gap.nanos()))
+                .orElse("");
         say(
-                longest.fromNanos(),
+                named.fromNanos(),
                 Voice.CLUSTER,
-                nobody + " " + what + " for " + length(longest.nanos()) + who);
+                nobody + " " + named.subject() + " for " + length(named.nanos()) + who + others);
+    }
+
+    private boolean isAwaited(Gap gap) {
+        return variant.details().explanations().outages().stream()
+                .anyMatch(outage -> outage.fromNanos() < gap.untilNanos()
+                        && outage.untilNanos() > gap.fromNanos()
+                        && OutageParts.names(outage, gap.subject()));
+    }
+
+    /** Whether it is a range of a table, such as {@code main.kv/1}, beside a load. */
+    private boolean isOfLoad(Gap gap) {
+        return gap.subject().contains("/")
+                && variant.traffic().operations().stream()
+                        .anyMatch(total -> gap.subject().startsWith(total.virtualCluster() + "."));
     }
 
     private void clients() {

@@ -16,9 +16,10 @@ import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.result.Lane;
 
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The pictures of one variant, over one axis of time. */
+/** The folded details of one variant. Its charts share one axis of time. */
 final class VariantSection {
     private final RunResult result;
     private final VariantResult variant;
@@ -36,27 +37,54 @@ final class VariantSection {
         new VariantSection(result, variant, html).write();
     }
 
-    /** Where the page's links find it. */
-    static String id(VariantResult variant) {
-        return variant.variant().label().isEmpty()
-                ? "pictures"
-                : "pictures-" + variant.variant().label();
+    private void write() {
+        String label = variant.variant().label();
+        if (label.isEmpty()) {
+            folds();
+        } else {
+            html.folded(label, this::folds);
+        }
     }
 
-    private void write() {
+    private void folds() {
+        List<Explained> slowest = PathPicture.slowest(variant);
+        if (!slowest.isEmpty()) {
+            html.folded(
+                    "Slowest operations, one per phase and load",
+                    () -> slowest.forEach(this::path));
+        }
+        if (!variant.traffic().operations().isEmpty()) {
+            html.folded("Latency and throughput", this::traffic);
+        }
+        if (!variant.course().faults().isEmpty()
+                || variant.course().series().stream().anyMatch(series -> series.total() > 0)) {
+            html.folded("Steps and causes of latency", this::causes);
+        }
+        html.folded("Nodes, ranges and resources", this::internals);
+        buggified();
+    }
+
+    private void traffic() {
         List<VariantResult> all = result.variants();
-        String label = variant.variant().label();
-        html.heading(id(variant), label.isEmpty() ? "Pictures" : label);
         if (all.size() > 1) {
             html.raw("<h3>Latency</h3>\n")
                     .fittedChart(axis, fitted -> LatencyPicture.draw(variant, all, fitted));
         }
-        html.folded("Latency of each operation", RawLatencyPicture.draw(variant, all, axis));
-        html.folded("Throughput", RatePicture.draw(variant, all, axis));
-        html.raw("<h3>Steps and causes of latency</h3>\n");
+        html.raw("<h3>Latency of each operation</h3>\n");
+        html.chart(RawLatencyPicture.draw(variant, all, axis));
+        html.raw("<h3>Throughput</h3>\n").chart(RatePicture.draw(variant, all, axis));
+    }
+
+    private void causes() {
         html.chart(SeriesPicture.draw(variant, axis));
-        buggified();
-        slowest();
+        List<String> closeUps = CloseUpPicture.drawAll(variant);
+        if (!closeUps.isEmpty()) {
+            html.raw("<h3>Close up</h3>\n");
+            closeUps.forEach(html::chart);
+        }
+    }
+
+    private void internals() {
         lanes(Lane.Kind.NODE, "Nodes");
         lanes(Lane.Kind.LIVENESS, "Node liveness");
         lanes(Lane.Kind.LEASE, "Leaseholders");
@@ -68,11 +96,6 @@ final class VariantSection {
         lanes(Lane.Kind.PROCESSOR, "Processors");
         lanes(Lane.Kind.CONNECTIONS, "Client sessions per node");
         lanes(Lane.Kind.BACKEND, "Nodes that the load balancer has marked down");
-        List<String> closeUps = CloseUpPicture.drawAll(variant);
-        if (!closeUps.isEmpty()) {
-            html.raw("<h3>Close up</h3>\n");
-            closeUps.forEach(html::chart);
-        }
     }
 
     private void tenantShares() {
@@ -89,21 +112,12 @@ final class VariantSection {
     }
 
     /** Titles and causes are text of the page, which wraps at any width. */
-    private void slowest() {
-        List<Explained> slowest = PathPicture.slowest(variant);
-        if (!slowest.isEmpty()) {
-            html.raw("<h3>Slowest operations</h3>\n");
-        }
-        for (Explained one : slowest) {
-            html.element("b", "", PathPicture.title(one))
-                    .fittedChart(axis, fitted -> PathPicture.draw(one, fitted.width()));
-            String why = one.chain().isEmpty() ? "" : " Why: " + Cause.words(one.chain()) + ".";
-            html.element(
-                            "p",
-                            " class=\"why\"",
-                            "Longest part: " + PathPicture.mostly(one.path()) + "." + why)
-                    .raw("\n");
-        }
+    private void path(Explained one) {
+        html.element("b", "", PathPicture.title(one))
+                .fittedChart(axis, fitted -> PathPicture.draw(one, fitted.width()));
+        String why = one.chain().isEmpty() ? "" : " Why: " + Cause.words(one.chain()) + ".";
+        String text = "Longest part: " + PathPicture.mostly(one.path()) + "." + why;
+        html.element("p", " class=\"why\"", text).raw("\n");
     }
 
     /** They are no steps, and explain what no step does. */
@@ -133,9 +147,20 @@ final class VariantSection {
             html.chart(LanePicture.draw(title, eventful, variant, axis));
         }
         if (!still.isEmpty()) {
-            html.folded(
-                    still.size() + (eventful.isEmpty() ? "" : " more") + ", nothing changed",
-                    LanePicture.draw(title, still, variant, axis));
+            html.element("p", " class=\"meta\"", "Unchanged: " + unchanged(still) + ".");
         }
+    }
+
+    /** Such as {@code n1, n2: LIVE; n4: DOWN}. A chart would have only full bars. */
+    private static String unchanged(List<Lane> lanes) {
+        return lanes.stream()
+                .collect(Collectors.groupingBy(
+                        lane -> lane.segments().getFirst().value(),
+                        TreeMap::new,
+                        Collectors.mapping(Lane::subject, Collectors.joining(", "))))
+                .entrySet()
+                .stream()
+                .map(same -> same.getValue() + ": " + same.getKey())
+                .collect(Collectors.joining("; "));
     }
 }

@@ -87,9 +87,11 @@ public final class SeriesPicture {
     }
 
     private static String durationOf(FaultWindow fault) {
-        return fault.lasting() && fault.untilNanos().isPresent()
-                ? ", " + TimeAxis.seconds(fault.untilNanos().getAsLong() - fault.fromNanos())
-                : "";
+        if (!fault.lasting() || fault.untilNanos().isEmpty()) {
+            return "";
+        }
+        return ", " + TimeAxis.seconds(fault.untilNanos().getAsLong() - fault.fromNanos())
+                + (fault.healedNanos().isPresent() ? " until its nodes serve again" : "");
     }
 
     private void strip(Series series, double y) {

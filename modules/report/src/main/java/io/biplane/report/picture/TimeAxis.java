@@ -177,9 +177,14 @@ public final class TimeAxis {
         for (FaultWindow fault : lastingFirst) {
             String label = Svg.cut(fault.label(), right, lettering);
             double x = Math.max(0, Math.min(x(fault.fromNanos()), right - lettering.width(label)));
+            // Without Helvetica the label is up to a fifth wider, and must grow away from the edge.
+            double length = lettering.width(label);
+            boolean isAtEdge = x + 1.2 * length > width();
+            double anchor = isAtEdge ? x + length : x;
+            Lettering aligned = isAtEdge ? lettering.ending() : lettering;
             int row = 0;
             while (row < LABEL_ROWS_MAX
-                    && !svg.labelWhereFree(x, top + 10 + row * LABEL_ROW, label, lettering)) {
+                    && !svg.labelWhereFree(anchor, top + 10 + row * LABEL_ROW, label, aligned)) {
                 row++;
             }
             rows = Math.max(rows, Math.min(LABEL_ROWS_MAX, row + 1));

@@ -51,7 +51,7 @@ class ShortSummaryTest {
                 .as("the warm-up has the slowest scan, and would hide the drain")
                 .isGreaterThan(peakMillis(without, false));
         String headline = Rows.format(
-                "Drained n3 in %.1f s with no errors. Full scans peaked at %d ms with"
+                "Drained n3 in %.1f s with no errors. Span queries peaked at %d ms with"
                         + " virtualization and %d ms without.",
                 drained, peakMillis(with, false), peakMillis(without, false));
         assertThat(Headline.of(result)).isEqualTo(headline);

@@ -250,7 +250,7 @@ final class RunFolderTest {
         String crash = sequential.variants().get(0).course().faults().get(0).label();
 
         assertThat(page)
-                .contains(crash + ", healed after", ", over after", "no node may serve", "for a ")
+                .contains(crash + ", healed after", "serve again", "no node may serve", "for a ")
                 .contains("no answer for");
         assertThat(Files.readString(folder.resolve("turn/timeline-virtualized=true.html")))
                 .contains(" folded: ", "process 0");

@@ -40,11 +40,13 @@ class DrainPageTest {
         assertThat(slowest.chain().get(0).kind()).isEqualTo(Cause.Kind.FLOW);
         assertThat(Cause.words(slowest.chain()))
                 .containsSubsequence(
-                        "a flow failed (58C01 could not register flow",
+                        "a draining SQL server refused its part",
                         "ran again on its gateway "
                                 + slowest.path().reruns().get(0).gateway(),
                         "drain n3")
                 .doesNotContain("session");
+        assertThat(new ReportPage(result).render())
+                .containsSubsequence("Spike:", "a draining SQL server", "Virtualization:", "<svg");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.biplane.report.outline.Headline;
 import io.biplane.report.picture.PathPicture;
@@ -39,9 +40,9 @@ class FailedRunPageTest {
               - { at: 2s, sql: { virtual_cluster: main, statement: DELETE FROM kv } }
               - { at: 4s, kill: n3, for: 8s }
               - { at: 4s, pause: n2, for: 3s }
-              - { at: 12500ms, pause: [n1, n2], for: 2200ms }
+              - { at: 12500ms, id: last, pause: [n1, n2], for: 2200ms }
             horizon: 18s
-            expect: { always: [linearizable(kv)] }
+            expect: { always: [linearizable(kv)], within 1s of last: { kv.p50: < 10s } }
             """;
 
     private static RunResult result;
@@ -84,6 +85,49 @@ class FailedRunPageTest {
                         "FAILED",
                         "linearizable(kv) failed at " + at,
                         "<nav>");
+    }
+
+    @Test
+    void the_outage_precedes_the_main_chart_and_its_parts_add_up() {
+        assertThat(report).containsSubsequence("<nav>", "kv had no answer", "<svg", "<h2");
+        assertThat(variant.details().explanations().outages())
+                .filteredOn(outage -> !OutageParts.of(variant, outage).isEmpty())
+                .isNotEmpty()
+                .allMatch(outage -> OutageParts.of(variant, outage).stream()
+                                .mapToLong(OutageParts.Part::nanos)
+                                .sum()
+                        == outage.untilNanos() - outage.fromNanos());
+    }
+
+    @Test
+    void the_slowest_operation_of_a_phase_is_that_of_the_phase_table() {
+        assertThat(variant.details().explanations().slowest()).isNotEmpty().allSatisfy(slowest -> {
+            long maxNanos = variant.traffic().phases().stream()
+                    .filter(phase -> phase.name().equals(slowest.phase()))
+                    .flatMap(phase -> phase.operations().stream())
+                    .mapToLong(total -> total.response().maxNanos())
+                    .max()
+                    .orElseThrow();
+            assertThat(slowest.path().operation().responseNanos())
+                    .as(slowest.phase())
+                    .isCloseTo(maxNanos, withinPercentage(0.2));
+        });
+    }
+
+    @Test
+    void a_threshold_shows_its_window() {
+        assertThat(report)
+                .contains(
+                        "measured from 15.7 s to 18.0 s, which leaves out the step and the 1.0 s");
+    }
+
+    @Test
+    void each_link_of_the_contents_has_a_target() {
+        assertThat(found(
+                        "href=\"#(\\w+)\"",
+                        found("<nav>.*?</nav>", report).getFirst().group()))
+                .isNotEmpty()
+                .allMatch(link -> report.contains("<h2 id=\"" + link.group(1) + "\">"));
     }
 
     @Test

@@ -95,7 +95,8 @@ final class StoryTest {
 
         assertThat(story(steps, List.of()))
                 .containsExactly(
-                        "timeline: kill n2, healed after 100 ms, over after 4.00 s",
+                        "timeline: kill n2, healed after 100 ms; its nodes then start up, and serve"
+                                + " again 4.00 s after the fault began",
                         "timeline: kill n2, healed after 100 ms; a node is not back by the end");
     }
 
@@ -147,6 +148,23 @@ final class StoryTest {
                         "clients: kv: up to 3.00 s for a read (p99 before: 3.0 ms)",
                         "clients: kv: no answer for 3.0 s, until 8.000 s",
                         "clients: kv: 1 operation does not end ok (1 unknown), the last at 7.100 s");
+    }
+
+    @Test
+    void the_range_of_the_clients_is_named_before_a_system_range_with_a_longer_gap() {
+        for (String range : List.of("main.kv/1", "system.meta")) {
+            long backNanos = (range.equals("main.kv/1") ? 8 : 9) * SECOND;
+            lanes.add(new Lane(
+                    Lane.Kind.LEASE,
+                    range,
+                    List.of(
+                            new Lane.Segment("n2", "", 0, 5 * SECOND),
+                            new Lane.Segment("n3", "", backNanos, 20 * SECOND))));
+        }
+
+        assertThat(story(List.of(), List.of()))
+                .containsExactly("cluster: no node may serve main.kv/1 for 3.00 s, until n3 does at"
+                        + " 8.000 s; likewise system.meta for 4.00 s");
     }
 
     /** A drain moves its leases in its last milliseconds, and the restart begins at once. */
