@@ -91,6 +91,16 @@ class IsolationLevelsTest {
     }
 
     @Test
+    void a_schema_change_shows_as_serializable_until_it_is_rolled_back() {
+        String show = "SHOW transaction_isolation";
+        a.run(BEGIN, "SET LOCAL autocommit_before_ddl = off", "SAVEPOINT s");
+        assertThat(a.run("CREATE TABLE made (k INT PRIMARY KEY)", show))
+                .isEqualTo("[[serializable]]");
+        assertThat(a.run("ROLLBACK TO s", show)).isEqualTo("[[read committed]]");
+        a.run("ROLLBACK");
+    }
+
+    @Test
     void a_failed_release_of_cockroach_restart_can_be_retried() {
         a.run("BEGIN", "SAVEPOINT cockroach_restart", "SELECT v FROM t WHERE k = 1");
         b.run("UPDATE t SET v = 11 WHERE k = 1", "SELECT v FROM t WHERE k = 2");

@@ -254,9 +254,9 @@ final class TransactionScope {
         transaction.kv().setPriority(rank);
     }
 
-    /** Of the open transaction. */
+    /** The level in effect for the open transaction. */
     Isolation isolation() {
-        return isolation;
+        return hasChangedCatalog() ? Isolation.SERIALIZABLE : isolation;
     }
 
     /** Of the open transaction. */
