@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  * the reference.
  */
 class SourcesExistTest {
-    /** A path from the root; not the end of an address or of a longer path. */
+    /** A path from the root; not the end of an address or longer path, or a relative link. */
     private static final Pattern PATH = Pattern.compile(
-            "(?<![\\w/.<-])(?:docs|scenarios|modules|reference|notes)/[\\w./-]*[\\w-]");
+            "(?<![\\w/.<-])(?:docs|scenarios|modules|(?<!\\]\\()reference|notes)/[\\w./-]*[\\w-]");
     /** A document named without a folder stands at the top. */
     private static final Pattern BARE = Pattern.compile("(?<![\\w/.*-])[\\w-]+\\.md\\b");
     /** A link or a picture in a document, relative to the document. */
