@@ -124,9 +124,26 @@ public final class SqlScanner {
         } else if (text.startsWith("--", at)) {
             at = after("\n", at);
         } else if (text.startsWith("/*", at)) {
-            at = closed("*/", at + 2, "comment");
+            at = afterComment();
         }
         return at > start;
+    }
+
+    /** Block comments nest. */
+    private int afterComment() throws BadScript {
+        int end = at + 2;
+        for (int depth = 1; depth > 0; end++) {
+            if (end >= text.length()) {
+                throw new BadScript(file, at, "this comment is not closed", "add */");
+            } else if (text.startsWith("/*", end)) {
+                depth++;
+                end++;
+            } else if (text.startsWith("*/", end)) {
+                depth--;
+                end++;
+            }
+        }
+        return end;
     }
 
     private void skipToken() throws BadScript {

@@ -128,7 +128,7 @@ class ScriptTest {
                           \\if false
                             SELECT 'never';
                           \\endif
-                          SELECT ':x; \\n', :x::STRING, E'\\';', $$;$$, '10:30', :other /* ; */;
+                          SELECT ':x; \\n', :x::STRING, E'\\';', $$;$$, '10:30', :other /* /* ; */ ; */;
                         \\else
                           SELECT 'large';
                         \\endif

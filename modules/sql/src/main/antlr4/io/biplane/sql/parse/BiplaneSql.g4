@@ -944,6 +944,7 @@ QUOTED_IDENTIFIER : '"' (~'"' | '""')+ '"' ;
 UNTERMINATED_IDENTIFIER : '"' (~'"' | '""')* ;
 
 LINE_COMMENT : '--' ~[\r\n]* -> skip ;
-BLOCK_COMMENT : '/*' .*? '*/' -> skip ;
+// Only one that is not closed becomes a token.
+UNTERMINATED_COMMENT : '/*' { if (BlockComments.readToClose(this)) { skip(); } } ;
 SPACE : [ \t\r\n\f]+ -> skip ;
 UNRECOGNIZED : . ;

@@ -96,6 +96,7 @@ public final class SqlParser {
                         BiplaneSqlLexer.BYTES_LITERAL,
                         BiplaneSqlLexer.ESCAPE_STRING,
                         BiplaneSqlLexer.UNTERMINATED_STRING,
+                        BiplaneSqlLexer.UNTERMINATED_COMMENT,
                         BiplaneSqlLexer.STRING_LITERAL -> out.append("_ ");
                 case BiplaneSqlLexer.QUOTED_IDENTIFIER ->
                     out.append(token.getText()).append(' ');
@@ -132,6 +133,7 @@ public final class SqlParser {
         String what = switch (token.getType()) {
             case BiplaneSqlLexer.UNTERMINATED_STRING -> "unterminated quoted string";
             case BiplaneSqlLexer.UNTERMINATED_IDENTIFIER -> "unterminated quoted identifier";
+            case BiplaneSqlLexer.UNTERMINATED_COMMENT -> "unterminated comment";
             case BiplaneSqlLexer.NUMBER_WITH_JUNK -> "trailing junk after numeric literal";
             default -> "syntax error";
         };

@@ -137,6 +137,7 @@ final class UnparsedLiterals {
                     BiplaneSqlLexer.BYTES_LITERAL,
                     BiplaneSqlLexer.HEX_LITERAL -> overwritten(text, open, close, "*", length);
             case BiplaneSqlLexer.UNTERMINATED_STRING -> overwritten(text, open, 0, "*", length);
+            case BiplaneSqlLexer.UNTERMINATED_COMMENT -> overwritten(text, 2, 0, "*", length);
             // Misplaced double quotes can swallow literals.
             case BiplaneSqlLexer.UNTERMINATED_IDENTIFIER ->
                 open > 0 || followsSecretWord(token) ? overwritten(text, 1, 0, "*", length) : text;

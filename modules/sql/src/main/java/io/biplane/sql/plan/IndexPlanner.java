@@ -78,28 +78,45 @@ final class IndexPlanner {
         return counted(best.node());
     }
 
-    /** The same by the index that a hint names; 42809 if that may lack some of the rows. */
+    /**
+     * The same by the index that a hint names; 42809 if that may lack some of the rows. An inverted
+     * index has no entries, so another is read in its place.
+     */
     PlanNode forced(String name, List<Scalar> conditions, Required required) {
         for (int i = 0; i < table.secondary().size(); i++) {
             if (table.secondary().get(i).name().equals(name)) {
+                if (table.descriptor().indexes().get(i).options().isInverted()) {
+                    checkSearched(i, conditions);
+                    return plan(conditions, required);
+                }
                 List<Scalar> covered = PartialIndexes.covered(table.descriptor(), i, conditions)
                         .orElseThrow(
                                 () -> new SqlException(
                                         SqlState.WRONG_OBJECT_TYPE,
                                         "index \"" + name
-                                                + (table.descriptor()
-                                                                .index(name)
-                                                                .filter(one -> one.options()
-                                                                        .isInverted())
-                                                                .isPresent()
-                                                        ? "\" is inverted and cannot be used for this query"
-                                                        : "\" is a partial index that does not contain all the rows needed to execute this query")));
+                                                + "\" is a partial index that does not contain all the rows needed to execute this query"));
                 return counted(secondary(table.secondary().get(i), conditions, covered, required)
                         .node());
             }
         }
         ConstraintFinder.Found found = ConstraintFinder.find(table.primary(), conditions);
         return counted(scan(table.primary(), found.constraint(), found.rest()));
+    }
+
+    /** An inverted index serves only a query with a condition on its last column. */
+    private void checkSearched(int index, List<Scalar> conditions) {
+        StoredIndex inverted = table.secondary().get(index);
+        int searched = table.descriptor().indexes().get(index).ordinals().getLast();
+        if (ComputedKeys.rewritten(inverted, conditions).stream()
+                .noneMatch(condition -> Scalars.any(
+                        condition,
+                        node -> node instanceof Scalar.Column column
+                                && column.index() == searched))) {
+            throw new SqlException(
+                    SqlState.WRONG_OBJECT_TYPE,
+                    "index \"" + inverted.name()
+                            + "\" is inverted and cannot be used for this query");
+        }
     }
 
     /** The keys that {@link #plan} would read. */
