@@ -16,7 +16,7 @@ clusters:
         settings: { server.shutdown.initial_wait: 8s, server.shutdown.connections.timeout: 60s }
 
 load:
-  app: { workload: kv, clients: 6, rate: 10/s, read_percent: 50 }
+  app: { workload: kv, clients: 6, rate: 5/s, read_percent: 50 }
 
 timeline:
   - { at: 2s, id: repair, kill: n1, for: 100s }
@@ -26,8 +26,8 @@ horizon: 370s
 
 variants:
   grace-90s: {}
-  grace-60s: { timeline.upgrade.rollout.grace: 60s }
-  no-wait: { timeline.upgrade.rollout.wait_for_replication: false }
+  grace-60s: { timeline.upgrade.rollout.grace: 60s, horizon: 340s }
+  no-wait: { timeline.upgrade.rollout.wait_for_replication: false, horizon: 285s }
 
 strict: true
 

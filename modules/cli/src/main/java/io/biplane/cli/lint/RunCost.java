@@ -55,7 +55,7 @@ public record RunCost(
     private static final double VERSION_BYTES = 250;
 
     /** The metrics and lanes of one node for one virtual second. */
-    private static final double NODE_SECOND_BYTES = 2e3;
+    private static final double NODE_SECOND_BYTES = 12e3;
 
     /** A real value is in the engine, and for a while in each replica's Raft log. */
     private static final double VALUE_COPIES = 2;

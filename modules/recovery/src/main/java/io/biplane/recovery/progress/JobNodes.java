@@ -21,15 +21,18 @@ import org.jspecify.annotations.NullMarked;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
  * The SQL servers that take work from a job's coordinator. Each task goes to the leaseholder of its
- * range. A node that is lost fails the attempt with 08006, and the next attempt plans again.
- * Source: CockroachDB's docs, "Backup Architecture".
+ * range, unless that node has its share. A node that is lost fails the attempt with 08006, and the
+ * next attempt plans again. Source: CockroachDB's docs, "Backup Architecture".
  */
 @NullMarked
 public final class JobNodes {
@@ -88,16 +91,25 @@ public final class JobNodes {
                     SqlError.of(SqlState.CONNECTION_FAILURE, "no node can work for the job"));
         }
         TreeMap<String, List<T>> byHost = new TreeMap<>();
+        hosts.values().forEach(host -> byHost.put(host, new ArrayList<>()));
+        int share = Math.ceilDiv(tasks.size(), hosts.size());
         return Workers.forEach(
                         tasks,
                         task -> hostOf(keyOf.apply(task))
-                                .then(host -> byHost.computeIfAbsent(host, _ -> new ArrayList<>())
-                                        .add(task)))
+                                .then(host -> withRoom(byHost, host, share).add(task)))
                 .andThen(() -> Workers.forEach(
                         List.copyOf(byHost.entrySet()),
                         hosts.size(),
                         own -> Workers.forEach(
                                 own.getValue(), task -> action.apply(task, node(own.getKey())))));
+    }
+
+    /** The tasks of a host, or of the one with the fewest if that host has its share. */
+    private static <T> List<T> withRoom(TreeMap<String, List<T>> byHost, String host, int share) {
+        return Optional.ofNullable(byHost.get(host))
+                .filter(own -> own.size() < share)
+                .orElseGet(() ->
+                        Collections.min(byHost.values(), Comparator.comparingInt(List::size)));
     }
 
     /** Sends one request to every node. */
