@@ -12,8 +12,8 @@ import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 
 /**
- * An estimate of what a run costs a warm JVM. The constants were fitted to bundled scenarios and to
- * the drills at full size, on one core of a cloud server.
+ * An estimate of what a run costs a warm JVM. The constants are our choice. The CPU time of five
+ * runs of the drills, on one core of a cloud server, was within a factor of two.
  *
  * @param idleSeconds CPU time for set-up, heartbeats and reports
  * @param loadSeconds CPU time for the clients' operations
