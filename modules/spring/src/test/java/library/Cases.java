@@ -2,12 +2,14 @@ package library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.clearInvocations;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.Chaos;
+import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 
@@ -149,6 +151,34 @@ public final class Cases {
     public static class DoesNotStart {
         @BiplaneTest(seeds = 1)
         void test() {}
+    }
+
+    @SpringBootTest(properties = "spring.liquibase.enabled=false")
+    @Nodes(1)
+    public static class TasksThatThrow {
+        @MockitoBean
+        Bell bell;
+
+        @BiplaneTest(seeds = 1)
+        void assertion(@Autowired Books books, SimClock clock) {
+            books.andForget(() -> {
+                throw new AssertionError("no such book");
+            });
+            clock.run("10ms");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void tolerated(Sql sql, SimClock clock) {
+            sql.query("SELECT 1");
+            doThrow(new IllegalStateException("cracked")).when(bell).ring("tick");
+            clock.run("3s");
+        }
+
+        @BiplaneTest(seeds = 1)
+        void strict(Sql sql, SimClock clock) {
+            Expect.noUncaughtExceptions();
+            tolerated(sql, clock);
+        }
     }
 
     @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)

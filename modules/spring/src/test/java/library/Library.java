@@ -75,6 +75,11 @@ public class Library {
             return CompletableFuture.completedFuture(Thread.currentThread());
         }
 
+        @Async
+        public void andForget(Runnable task) {
+            task.run();
+        }
+
         @Scheduled(initialDelay = 2_000, fixedRate = 2_000)
         public void tick() {
             bell.ring("tick");

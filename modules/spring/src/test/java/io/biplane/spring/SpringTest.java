@@ -109,6 +109,17 @@ class SpringTest {
     }
 
     @Test
+    void what_spring_only_logs_counts_as_uncaught() {
+        assertThat(run(Cases.TasksThatThrow.class).getFailures())
+                .map(one -> one.getException().getMessage())
+                .satisfiesExactlyInAnyOrder(
+                        text -> assertThat(text)
+                                .contains("#assertion", "no such book", "repeated exactly"),
+                        text -> assertThat(text)
+                                .contains("#strict", "cracked", "repeated exactly"));
+    }
+
+    @Test
     void a_real_web_server_is_refused() {
         assertThat(failure(Cases.WithServer.class))
                 .hasMessageContainingAll("RANDOM_PORT", "@AutoConfigureMockMvc");

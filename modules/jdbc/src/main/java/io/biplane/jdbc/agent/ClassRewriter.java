@@ -57,7 +57,7 @@ final class ClassRewriter extends ClassVisitor {
         ClassReader reader = new ClassReader(classFile);
         Replacements replacements = new Replacements(loader);
         BitSet candidates = Candidates.of(reader, replacements);
-        if (candidates.isEmpty()) {
+        if (candidates.isEmpty() && !LoggingHandler.METHODS.containsKey(reader.getClassName())) {
             return null;
         }
         ClassWriter writer = new ClassWriter(reader, 0);
@@ -93,7 +93,8 @@ final class ClassRewriter extends ClassVisitor {
             String descriptor,
             @Nullable String signature,
             String @Nullable [] exceptions) {
-        if (!candidates.get(methods++)) {
+        boolean isHandler = name.equals(LoggingHandler.METHODS.get(className));
+        if (!candidates.get(methods++) && !isHandler) {
             return super.visitMethod(access, name, descriptor, signature, exceptions);
         }
         boolean isSynchronized = (access & (Opcodes.ACC_SYNCHRONIZED | Opcodes.ACC_NATIVE))
@@ -108,6 +109,8 @@ final class ClassRewriter extends ClassVisitor {
             out = new SynchronizedMethod(out, access, name, descriptor);
         } else if (name.equals("<clinit>")) {
             out = new Initializer(out);
+        } else if (isHandler) {
+            out = new LoggingHandler(out);
         }
         return new CallSites(out);
     }

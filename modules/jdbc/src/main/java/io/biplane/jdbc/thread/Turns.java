@@ -258,12 +258,27 @@ public final class Turns {
         });
     }
 
+    /**
+     * The agent calls this where a library only logs what a task has thrown. It counts as if it had
+     * escaped on a library's thread.
+     */
+    public static void loggedByLibrary(Throwable thrown) {
+        Turns turns = current();
+        if (turns != null && !turns.isEnding) {
+            turns.escaped(Thread.currentThread(), thrown, true);
+        }
+    }
+
     void uncaught(Thread thread, Throwable thrown) {
+        AppThread dying = isEnding ? null : find(thread);
+        escaped(thread, thrown, dying != null && libraries.haveStarted(dying));
+    }
+
+    private void escaped(Thread thread, Throwable thrown, boolean isOfLibrary) {
         AssertionError failure =
                 new AssertionError("thread '" + thread.getName() + "' threw " + thrown, thrown);
         failure.setStackTrace(thrown.getStackTrace());
-        AppThread dying = isEnding ? null : find(thread);
-        if (dying != null && !(thrown instanceof Error) && libraries.haveStarted(dying)) {
+        if (isOfLibrary && !(thrown instanceof Error)) {
             libraries.noteEscaped(failure);
         } else {
             report(failure);
