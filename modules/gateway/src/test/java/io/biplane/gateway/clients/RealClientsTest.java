@@ -151,6 +151,13 @@ class RealClientsTest {
                                 url,
                                 "SELECT id || ':' || n FROM log ORDER BY crdb_internal_mvcc_timestamp DESC"))
                 .containsExactly("2:5", "1:0");
+
+        // The transaction's own locks do not block it, and its own write is the newest.
+        run(
+                url,
+                "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = '10s'; SELECT * FROM log FOR UPDATE;"
+                        + " UPDATE log SET n = 7 WHERE id = 1; DELETE FROM log WHERE true ORDER BY crdb_internal_mvcc_timestamp LIMIT 1; COMMIT");
+        assertThat(run(url, "SELECT id || ':' || n FROM log")).containsExactly("1:7");
     }
 
     private static List<String> column(ResultSet rows, String name) throws SQLException {
