@@ -57,6 +57,7 @@ final class FunctionBinder {
             case "localtimestamp" -> now("timestamp");
             case "clock_timestamp" -> noArguments(call, clock());
             case "date" -> date(call);
+            case "if" -> choice(call);
             case "row_to_json" -> new JsonBinder(exprs).row(call);
             case "unique_rowid" -> noArguments(call, Scalar.RowId.ROW_ID);
             case "unordered_unique_rowid" ->
@@ -200,6 +201,19 @@ final class FunctionBinder {
                 new Expr.FunctionCall("current_date", List.of(), false, false, call.position());
         return new Expr.FunctionCall(
                 "age", List.of(today, call.arguments().get(0)), false, false, call.position());
+    }
+
+    /** {@code IF(c, a, b)} is {@code CASE WHEN c THEN a ELSE b END}. */
+    private Scalar choice(Expr.FunctionCall call) {
+        List<Expr> parts = call.arguments();
+        if (parts.size() != 3) {
+            throw undefined(call, exprs.bind(parts));
+        }
+        return exprs.bind(new Expr.Case(
+                Optional.empty(),
+                List.of(new Expr.When(parts.get(0), parts.get(1))),
+                Optional.of(parts.get(2)),
+                call.position()));
     }
 
     private Scalar clock() {

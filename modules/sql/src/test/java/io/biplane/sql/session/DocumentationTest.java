@@ -71,6 +71,7 @@ class DocumentationTest {
                 "current_date",
                 "current_timestamp",
                 "greatest",
+                "if",
                 "ifnull",
                 "json_build_array",
                 "json_build_object",
