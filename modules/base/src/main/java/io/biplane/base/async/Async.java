@@ -64,12 +64,9 @@ public final class Async {
 
     /** Runs {@code body} for as long as {@code condition} holds before it. */
     public static Promise<Unit> during(BooleanSupplier condition, Supplier<Promise<?>> body) {
-        if (!condition.getAsBoolean()) {
-            return Promise.done();
-        }
-        return Async.<Unit, Unit>loop(
-                Unit.UNIT,
-                unit -> body.get().map(_ -> condition.getAsBoolean() ? again(unit) : end(unit)));
+        Function<Unit, Promise<Turn<Unit, Unit>>> turn =
+                unit -> body.get().map(_ -> condition.getAsBoolean() ? again(unit) : end(unit));
+        return Promise.of(() -> condition.getAsBoolean() ? loop(Unit.UNIT, turn) : Promise.done());
     }
 
     /** Runs {@code action} on the items in turn. They must not change meanwhile. */
@@ -147,7 +144,8 @@ public final class Async {
 
     /**
      * The outcome of {@code promise}, or the failure {@code late} after {@code limit}. The work
-     * goes on, and its late outcome is dropped.
+     * goes on, and its late outcome is dropped. A sleep that is interrupted first ends the wait
+     * with its failure.
      */
     public static <T> Promise<T> within(
             Duration limit, Sleeper sleeper, Promise<T> promise, Supplier<Problem> late) {
@@ -156,7 +154,9 @@ public final class Async {
         if (!promise.isComplete()) {
             sleeper.sleep(limit)
                     .<T>flatMap(_ -> Promise.failed(late.get()))
-                    .onComplete(first::settleIfPending);
+                    // An earlier reader of the promise may have interrupted the sleep.
+                    .onComplete(timer -> first.settleIfPending(
+                            promise.isComplete() ? promise.outcome() : timer));
         }
         return first;
     }

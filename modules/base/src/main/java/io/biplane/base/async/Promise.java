@@ -15,10 +15,12 @@ import java.util.function.Supplier;
 /**
  * A value, or a {@link Problem}, that arrives later.
  *
- * <p>Callbacks run first-in-first-out, on the thread that completes the promise, which must be the
- * thread that created it: a session's promises belong to the session's actor. A callback never runs
- * inside another one: a completion met while callbacks run is queued behind them, so a loop over
- * ready promises needs no stack. Nothing here is synchronised.
+ * <p>The callbacks that wait for a promise run first-in-first-out, on the thread that completes it,
+ * which must be the thread that created it: a session's promises belong to the session's actor.
+ * What one of them causes may run before the next one. A completion met while a callback runs is
+ * queued behind it, so a loop over ready promises needs no stack. Only {@link #map} and
+ * {@link #then} of a promise that has succeeded run at once, even inside a callback. Nothing here
+ * is synchronised.
  *
  * <p>Why not {@code CompletableFuture}: it runs dependents last-in-first-out, recurses over ready
  * chains, and its asynchronous variants leave for the common pool.
@@ -100,7 +102,13 @@ public final class Promise<T> {
         return outcome;
     }
 
-    /** Calls {@code callback} with the outcome, once, never before this method was called. */
+    /**
+     * Calls {@code callback} with the outcome, once, never before this method was called.
+     *
+     * <p>The callback must not throw a {@link ProblemException}: there is no derived promise to
+     * fail, so it flies out of {@link #complete}, and the other callbacks that are due never run.
+     * Work that can fail belongs in {@link #then} or {@link #flatMap}.
+     */
     public void onComplete(Consumer<? super Outcome<T>> callback) {
         if (outcome == null) {
             if (callbacks == null) {

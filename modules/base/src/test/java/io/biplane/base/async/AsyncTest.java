@@ -128,4 +128,23 @@ class AsyncTest {
         assertThat(inTime.outcome()).isEqualTo(new Promise.Success<>(1));
         assertThat(late.outcome()).isEqualTo(new Promise.Failure<>(BUSY));
     }
+
+    @Test
+    void an_answer_in_time_counts_although_its_earlier_reader_interrupts_the_timer() {
+        Promise<Integer> answer = Promise.pending();
+        answer.onComplete(_ -> asleep.remove().fail(BROKEN));
+        Promise<Integer> inTime = Async.within(SECOND, this::sleep, answer, () -> BUSY);
+        answer.complete(1);
+        assertThat(inTime.outcome()).isEqualTo(new Promise.Success<>(1));
+    }
+
+    @Test
+    void a_problem_in_the_first_check_of_a_condition_fails_the_loop() {
+        Promise<Unit> loop = Async.during(
+                () -> {
+                    throw BROKEN.thrown();
+                },
+                Promise::done);
+        assertThat(loop.outcome()).isEqualTo(new Promise.Failure<>(BROKEN));
+    }
 }
