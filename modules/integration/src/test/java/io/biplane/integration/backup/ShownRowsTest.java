@@ -39,7 +39,7 @@ class ShownRowsTest extends BackupCluster {
                 .containsExactly("6 4 NULL ready");
         assertThat(refusal("main", stopped)).contains("only the system tenant can show");
         assertThat(refusal("system", "SELECT * FROM [DROP VIRTUAL CLUSTER third]"))
-                .contains("syntax error at or near \"DROP\"");
+                .contains("DROP as a table is not supported");
         assertThat(refusal(
                         "system", "SELECT * FROM [SHOW VIRTUAL CLUSTERS] AS OF SYSTEM TIME '-1s'"))
                 .contains("AS OF SYSTEM TIME");

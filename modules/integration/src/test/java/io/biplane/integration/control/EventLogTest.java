@@ -33,6 +33,7 @@ class EventLogTest {
         TestClient client = test.client("c");
         client.connect("n2", "main");
         for (String sql : List.of(
+                "SET autocommit_before_ddl = off",
                 "BEGIN",
                 "CREATE TABLE undone (k INT8 PRIMARY KEY)",
                 "ROLLBACK",

@@ -195,7 +195,8 @@ class RangeStatementsTest {
                 ALTER INDEX t@nope SPLIT AT VALUES (1)     => 42704 index "nope" does not exist
                 ALTER TABLE pg_class SPLIT AT VALUES (1)   => 42809
                 SHOW RANGES FROM DATABASE nope             => 3D000
-                SHOW RANGES FROM TABLE t WITH KEYS         => 42601 syntax error at or near "KEYS"
+                SHOW RANGES FROM TABLE t WITH KEYS         => 0A000 SHOW RANGES WITH KEYS is not supported
+                SHOW RANGES FROM TABLE t WITH KEY_S        => 42601 syntax error at or near "KEY_S"
                 """;
         SoftAssertions.assertSoftly(softly -> table.lines()
                 .map(line -> line.split(" +=> "))

@@ -140,29 +140,35 @@ class ReplicationStatementsTest {
 
     @Test
     void when_theReleasesAreOld_then_theirColumnsAndClausesApply() {
+        String middle =
+                "source_tenant_name source_cluster_uri retained_time replicated_time replication_lag";
         try (ReplicationPair pair = new ReplicationPair(
                 empty(TestCluster.V24_1).with(VirtualClusterConfig.of("main", 1)),
-                empty(TestCluster.V25_2))) {
-            String middle =
-                    "source_tenant_name source_cluster_uri retained_time replicated_time replication_lag";
+                empty(TestCluster.V24_3))) {
             pair.run(STANDBY, CREATE);
 
             assertThat(columns(pair, PRIMARY, SHOW))
                     .isEqualTo("id name " + middle + " cutover_time status");
-            assertThat(columns(pair, STANDBY, SHOW + ", PRIOR REPLICATION DETAILS"))
-                    .isEqualTo("id name ingestion_job_id " + middle
-                            + " failover_time status source_id activation_time");
             assertThat(
                             pair.error(
                                     PRIMARY,
                                     "CREATE VIRTUAL CLUSTER back FROM REPLICATION OF system ON 'postgresql://root@west'"))
-                    .endsWith("at version 25.2 into a cluster at the older version 24.1");
-            assertThat(pair.error(STANDBY, ALTER + "SET REPLICATION EXPIRATION WINDOW = '1h'"))
-                    .contains("an option of the source");
+                    .endsWith("at version 24.3 into a cluster at the older version 24.1");
             assertThat(pair.error(
                             PRIMARY, ALTER + "SET REPLICATION SOURCE EXPIRATION WINDOW = '1h'"))
                     .contains("needs release 25.2");
             pair.run(PRIMARY, ALTER + "SET REPLICATION EXPIRATION WINDOW = '1h'");
+        }
+        try (ReplicationPair pair = new ReplicationPair(
+                empty(TestCluster.V24_3).with(VirtualClusterConfig.of("main", 1)),
+                empty(TestCluster.V25_2))) {
+            pair.run(STANDBY, CREATE);
+
+            assertThat(columns(pair, STANDBY, SHOW + ", PRIOR REPLICATION DETAILS"))
+                    .isEqualTo("id name ingestion_job_id " + middle
+                            + " failover_time status source_id activation_time");
+            assertThat(pair.error(STANDBY, ALTER + "SET REPLICATION EXPIRATION WINDOW = '1h'"))
+                    .contains("an option of the source");
         }
     }
 }

@@ -119,7 +119,8 @@ class DroppedDataTest {
         filled("defaultdb", "t");
         TestClient client = test.client("c1");
         client.connect("n1", "main");
-        Stream.of("BEGIN", "DROP TABLE t", "ROLLBACK").forEach(client::execute);
+        Stream.of("SET autocommit_before_ddl = off", "BEGIN", "DROP TABLE t", "ROLLBACK")
+                .forEach(client::execute);
         assertThat(jobs("job_id")).isEmpty();
     }
 

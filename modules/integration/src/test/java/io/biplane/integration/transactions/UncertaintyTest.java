@@ -91,11 +91,13 @@ class UncertaintyTest {
     }
 
     @Test
-    void when_suchATransactionWrites_then_itsCommitStillFindsTheLaterChange() {
+    void when_suchATransactionIsPushed_then_itsCommitStillFindsTheLaterChange() {
         run(reader, "SELECT v FROM t WHERE k = 1");
         run(writer, "UPDATE t SET v = 7 WHERE k = 2");
         run(writer, "UPDATE t SET v = 7 WHERE k = 1");
         run(reader, "SELECT v FROM t WHERE k = 2");
+        // A later read of the row pushes its writer past the change of row 1.
+        run(writer, "SELECT v FROM t WHERE k = 2");
         run(reader, "UPDATE t SET v = v + 1 WHERE k = 2");
         assertThat(refusal("COMMIT")).contains("40001");
     }
