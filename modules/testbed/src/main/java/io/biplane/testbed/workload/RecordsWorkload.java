@@ -254,8 +254,11 @@ public final class RecordsWorkload implements Workload {
 
     /** Another table of the same name, without rows, in one transaction. */
     private ClientOperation replaceAtOnce() {
-        return ClientOperation.transaction("ddl", "table", dropping(created(0, DONE)))
-                .retried();
+        Step.Statement atomic = new Step.Statement(
+                "SET LOCAL autocommit_before_ddl = off",
+                List.of(),
+                _ -> dropping(created(0, DONE)));
+        return ClientOperation.transaction("ddl", "table", atomic).retried();
     }
 
     /**
