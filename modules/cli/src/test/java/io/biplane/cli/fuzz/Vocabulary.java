@@ -5,6 +5,7 @@ import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
+import io.biplane.scenario.language.types.Sizes;
 import io.biplane.settings.registry.SettingDefinition;
 import io.biplane.settings.registry.SettingsRegistry;
 
@@ -31,6 +32,9 @@ final class Vocabulary {
             "nonsense: \"quoted\" # no comment");
     private static final List<String> VALUES =
             List.of("true", "false", "5s", "200ms", "7", "55000");
+
+    /** The pattern allows terabytes, which take long to preload. */
+    private static final List<String> PRELOADS = List.of("1MB", "50MiB", "1.5GB");
 
     private final SimRandom random;
     private final String wanted;
@@ -81,6 +85,9 @@ final class Vocabulary {
                 && type.schema().get("maximum") instanceof Integer most) {
             int spread = most == 100 ? 100 : Math.min(most - least, SPREAD);
             return String.valueOf(least + random.nextInt(spread + 1));
+        }
+        if (type == Sizes.DATA) {
+            return one(PRELOADS);
         }
         if (type.pattern().equals(".*")) {
             return one(random.chance(0.5) ? STATEMENTS : VALUES);
