@@ -58,7 +58,7 @@ final class Annotations {
             case NUMERIC ->
                 value instanceof Scalar.Constant constant
                         && !(written instanceof Expr.Cast)
-                        && !(kind.general() == Kind.INT8
+                        && !(kind.isInteger()
                                 && constant.value() instanceof BigDecimal number
                                 && number.remainder(BigDecimal.ONE).signum() != 0);
             case BOOLEAN, TIMESPAN, UNKNOWN, USER -> false;

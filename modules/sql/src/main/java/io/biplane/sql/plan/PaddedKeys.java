@@ -5,7 +5,7 @@ import io.biplane.sql.scalar.Operators;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.text.CharKind;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 @NullMarked
 final class PaddedKeys {
-    private static final SqlType CHAR = SqlType.of(CharKind.CHAR);
+    private static final SqlType CHAR = Types.paddedText();
 
     private PaddedKeys() {}
 

@@ -7,7 +7,6 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.RecordValue;
 import io.biplane.sql.types.array.SqlArray;
-import io.biplane.sql.types.array.VectorKind;
 import io.biplane.sql.types.json.JsonOperators;
 import io.biplane.sql.types.registry.Types;
 
@@ -150,8 +149,7 @@ public record SetFunction(
                         .equals(List.of(Kind.INT8, Kind.BOOL).subList(0, kinds.size() - 1))) {
             return Optional.empty();
         }
-        // Vectors count from 0.
-        long first = types.getFirst().kind() instanceof VectorKind ? 0 : 1;
+        long first = types.getFirst().kind().firstSubscript();
         return Optional.of(new SetFunction(
                 SUBSCRIPTS,
                 types.stream().map(SqlType::base).toList(),

@@ -237,6 +237,21 @@ public abstract class Kind {
         return Optional.empty();
     }
 
+    /** The subscript of the first element, if values have elements. */
+    public long firstSubscript() {
+        return 1;
+    }
+
+    /** Whether values are whole numbers. */
+    public final boolean isInteger() {
+        return general() == INT8;
+    }
+
+    /** Whether values are exact numbers that may have a fraction. */
+    public final boolean isDecimal() {
+        return this == DECIMAL;
+    }
+
     /** The element with a number as SQL counts them; NULL if there is none. */
     public Object at(Object value, long subscript) {
         throw new InvariantViolation(this + " has no elements");

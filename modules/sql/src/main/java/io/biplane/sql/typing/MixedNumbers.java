@@ -38,7 +38,7 @@ final class MixedNumbers {
     private static boolean isMixed(Scalar inexact, Scalar exact) {
         Kind kind = exact.type().kind();
         return FLOATS.contains(inexact.type().kind())
-                && (kind == Kind.DECIMAL
+                && (kind.isDecimal()
                         ? exact instanceof Scalar.Column
                         : INTEGERS.contains(kind) && hasFixedType(exact));
     }

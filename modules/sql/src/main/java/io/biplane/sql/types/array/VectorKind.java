@@ -37,4 +37,9 @@ public final class VectorKind extends ElementsKind {
         }
         return text.toString();
     }
+
+    @Override
+    public long firstSubscript() {
+        return 0;
+    }
 }

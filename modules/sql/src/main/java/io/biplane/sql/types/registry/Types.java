@@ -7,6 +7,7 @@ import io.biplane.sql.types.InetKind;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Kind.Category;
 import io.biplane.sql.types.OperatorSignature;
+import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.ArrayAccumulator;
 import io.biplane.sql.types.array.ArrayKind;
 import io.biplane.sql.types.array.ElementsKind;
@@ -318,5 +319,10 @@ public final class Types {
                 Optional.ofNullable(
                         AGGREGATES.getOrDefault(name, new TreeMap<>()).get(operand.oid()));
         };
+    }
+
+    /** CHAR without a length. */
+    public static SqlType paddedText() {
+        return SqlType.of(CharKind.CHAR);
     }
 }
