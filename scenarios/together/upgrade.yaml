@@ -18,7 +18,9 @@ timeline:
   - { at: 2s..25s, id: col, sql: { virtual_cluster: main, statement: "ALTER TABLE bank ADD COLUMN c INT8 NOT NULL DEFAULT 7" } }
   - { at: 2s..10s, id: full, backup: s3://b/main }
   - { after: full, wait: 1s..8s, id: inc, backup: { into: s3://b/main, incremental: true } }
-  - { after: inc, id: r, restore: { from: s3://b/main, virtual_cluster: copy } }
+  # A cluster restore is refused until the upgrade is finalized.
+  - { at: 55s, id: final, finalize: { virtual_cluster: copy, version: "25.2" } }
+  - { after: final, id: r, restore: { from: s3://b/main, virtual_cluster: copy } }
   - { after: r, sql: { virtual_cluster: copy, statement: "SELECT sum(balance) FROM bank", rows: [[2400000000]] } }
   - { every: 3s..6s, between: [2s, 30s], split: main.bank }
   - { every: 10s..20s, between: [4s, 40s], pause: any_node, for: 1s..4s }
