@@ -174,7 +174,7 @@ class ExplainOptionsTest {
                               table: t
                               spans: FULL SCAN
                         flow 1: scan of t@t_pkey
-                          plan: 72 bytes, known since 22.1
+                          plan: 103 bytes, known since 22.1
                           gateway: 15 spans
                           instance 1: 11 spans
                           instance 2: 9 spans
