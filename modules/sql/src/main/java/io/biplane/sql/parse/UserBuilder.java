@@ -19,6 +19,23 @@ import java.util.TreeMap;
 
 /** Parse trees of statements on users and roles to {@link UserStatement}. */
 final class UserBuilder {
+    /** Role options of CockroachDB and PostgreSQL that Biplane lacks. Other words are mistakes. */
+    private static final List<String> OTHER_OPTIONS = List.of(
+            "BYPASSRLS",
+            "CANCELQUERY",
+            "CONNECTION",
+            "CONTROLCHANGEFEED",
+            "CONTROLJOB",
+            "INHERIT",
+            "MODIFYCLUSTERSETTING",
+            "PROVISIONSRC",
+            "REPLICATION",
+            "SUBJECT",
+            "SUPERUSER",
+            "VIEWACTIVITY",
+            "VIEWACTIVITYREDACTED",
+            "VIEWCLUSTERSETTING");
+
     private UserBuilder() {}
 
     static UserStatement statement(BiplaneSqlParser.UserStatementContext context) {
@@ -117,6 +134,13 @@ final class UserBuilder {
         }
         if (option.getChildCount() == 1 && RoleOptions.FLAGS.contains(name)) {
             return Map.entry(name, Optional.of("").filter(_ -> !isNo));
+        }
+        if (!OTHER_OPTIONS.contains(name) && !RoleOptions.FLAGS.contains(name)) {
+            throw SqlError.of(SqlState.SYNTAX_ERROR, "syntax error: unknown role option " + word)
+                    .at(Names.position(option))
+                    .hint("Use PASSWORD, VALID UNTIL, or one of "
+                            + String.join(", ", RoleOptions.FLAGS) + ".")
+                    .toException();
         }
         throw SqlError.unsupported(
                         "the role option " + word,
