@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * The streams between a session's two clusters, with their failovers and what those have lost. A
- * stream that no scenario declares is followed from its first status on, whoever has created it.
+ * stream that was created in SQL is tracked too, from its first status report.
  */
 @NullMarked
 public final class Failovers {

@@ -88,7 +88,7 @@ public final class SchemaStatements {
         };
     }
 
-    /** What a client is told about the parts of a definition that have no effect. */
+    /** Notices for the clauses of a statement that are accepted but ignored. */
     public static List<Notice> notices(Statement.Schema statement) {
         List<Notice> notices = new ArrayList<>();
         List<Statement.IndexDefinition> indexes = statement instanceof Statement.CreateIndex create

@@ -78,7 +78,7 @@ final class RelationRows {
     /** A column as {@code pg_attribute} numbers it. */
     record Attribute(int number, ColumnDescriptor column) {}
 
-    /** Of a table those that its owner has declared; of an index its own, numbered anew. */
+    /** A table's user-defined columns, or an index's columns with numbers of their own. */
     static List<Attribute> columns(Relation relation) {
         List<Attribute> columns = new ArrayList<>();
         TableDescriptor table = relation.table();

@@ -360,7 +360,7 @@ final class SchemaRunner {
                 .flatMap(value -> commit(kv).map(stored -> value));
     }
 
-    /** @param attempt is told the number of earlier ones */
+    /** @param attempt receives the number of earlier attempts */
     private <T> Promise<T> retried(IntFunction<Promise<T>> attempt) {
         return Async.retry(
                 Math.clamp(
