@@ -105,6 +105,7 @@ class ZoneStatementsTest {
                         "raw_config_sql"))
                 .containsExactly("""
                         ALTER TABLE "My Shop".public.orders CONFIGURE ZONE USING
+                        \trange_min_bytes = 134217728,
                         \trange_max_bytes = 536870912,
                         \tgc.ttlseconds = 600,
                         \tnum_replicas = 5,
@@ -293,7 +294,16 @@ class ZoneStatementsTest {
         String range = ranges("t", "range_id").get(0);
         String cases = """
                 ALTER TABLE t ZONE replicas = 3                        | 22023 unsupported zone config parameter: "replicas"
-                ALTER TABLE t ZONE range_min_bytes = 1                 | 0A000 range_min_bytes
+                ALTER TABLE t ZONE range_min_bytes = 536870912         | 23514 greater than or equal to RangeMaxBytes
+                ALTER TABLE t ZONE num_voters = 5                      | 23514 num_voters cannot be greater than num_replicas
+                ALTER TABLE t ZONE num_voters = 2                      | 23514 at least 3 voting replicas
+                ALTER TABLE t ZONE num_voters = 0                      | 23514 at least one voting replica
+                ALTER TABLE t ZONE global_reads = 1                    | 42804 type
+                ALTER TABLE t ZONE voter_constraints = '[+region=west]' | 23514 num_voters must be set as well
+                ALTER TABLE t ZONE num_voters = 3, voter_constraints = '[-region=west]' | 23514 cannot contain prohibitive
+                ALTER TABLE t ZONE num_voters = 1, voter_constraints = '{+region=west: 2}' | 23514 (2) cannot be greater than the number of voters
+                ALTER TABLE t ZONE num_voters = 3, voter_constraints = '[+region=north]' | 23514 matches no existing nodes
+                ALTER TABLE t ZONE num_voters = 3, voter_constraints = '[+region=west]', constraints = '[-region=west]' | 23514 no node matches all
                 ALTER TABLE t ZONE range_max_bytes = 1                 | 23514 RangeMaxBytes 1 less than minimum allowed 67108864
                 ALTER TABLE t ZONE gc.ttlseconds = -1                  | 23514 GC.TTLSeconds -1 less than minimum allowed 1
                 ALTER TABLE t ZONE gc.ttlseconds = 9999999999          | 22023 not a 32-bit integer

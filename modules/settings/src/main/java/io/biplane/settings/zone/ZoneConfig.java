@@ -58,7 +58,12 @@ public record ZoneConfig(SortedMap<ZoneField, String> values) {
             return Optional.of(
                     "when per-replica constraints are set, num_replicas must be set as well");
         }
+        if (!value(ZoneField.VOTER_CONSTRAINTS).orElse("[]").equals("[]")
+                && !values.containsKey(ZoneField.NUM_VOTERS)) {
+            return Optional.of("when voter_constraints are set, num_voters must be set as well");
+        }
         if (values.containsKey(ZoneField.LEASE_PREFERENCES)
+                && !values.containsKey(ZoneField.VOTER_CONSTRAINTS)
                 && !values.containsKey(ZoneField.CONSTRAINTS)) {
             return Optional.of("lease preferences can not be set unless the constraints are"
                     + " explicitly set as well, if only to '[]'");

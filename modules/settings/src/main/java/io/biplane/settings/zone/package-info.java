@@ -6,7 +6,7 @@
  * {@link io.biplane.settings.zone.SpanConfig}, what applies to a key after inheritance. SQL,
  * scenario files and the key-value layer share them, so a value has one syntax and one validation.
  *
- * <p>Left out: range sizes, non-voting replicas and store attributes.
+ * <p>Left out: store attributes.
  *
  * <p>Thread and time: immutable values, any thread.
  *

@@ -39,10 +39,6 @@ final class ZoneRules {
 
     private static final List<String> PUBLIC_TIERS = List.of("region", "zone");
 
-    /** Fields of the modelled system that would have no effect here. */
-    private static final List<String> UNSUPPORTED_FIELDS =
-            List.of("global_reads", "num_voters", "range_min_bytes", "voter_constraints");
-
     private ZoneRules() {}
 
     static void checkAccess(ZoneStatement statement, ServerView server) {
@@ -65,10 +61,6 @@ final class ZoneRules {
                         .map(ZoneField::toString)
                         .collect(Collectors.joining(", "))
                 + ".";
-        if (UNSUPPORTED_FIELDS.contains(name.text())) {
-            throw SqlError.unsupported("the zone field " + name.text(), hint, name.position())
-                    .toException();
-        }
         return ZoneField.named(name.text())
                 .orElseThrow(() -> SqlError.of(
                                 SqlState.INVALID_PARAMETER_VALUE,
@@ -99,10 +91,24 @@ final class ZoneRules {
         defaults.with(after.zones().getOrDefault(zone, ZoneConfig.EMPTY)).allConstraints().stream()
                 .filter(constraint -> !inForce.contains(constraint))
                 .forEach(constraint -> checkConstraint(constraint, server));
-        List<Conjunction> applied = defaults.with(before.resolved(zone)).constraints();
-        defaults.with(after.resolved(zone)).constraints().stream()
+        List<Conjunction> applied = conjunctions(defaults.with(before.resolved(zone)));
+        conjunctions(defaults.with(after.resolved(zone))).stream()
                 .filter(conjunction -> !applied.contains(conjunction))
                 .forEach(conjunction -> checkTogether(conjunction, server));
+    }
+
+    /** What single nodes must satisfy. A voter also obeys the constraints on all replicas. */
+    private static List<Conjunction> conjunctions(SpanConfig config) {
+        List<Constraint> onAll = config.constraints().stream()
+                .filter(conjunction -> conjunction.replicas() == Conjunction.ALL)
+                .flatMap(conjunction -> conjunction.constraints().stream())
+                .toList();
+        Stream<Conjunction> onVoters = config.voterConstraints().stream()
+                .map(voter -> new Conjunction(
+                        Stream.concat(onAll.stream(), voter.constraints().stream())
+                                .toList(),
+                        voter.replicas()));
+        return Stream.concat(config.constraints().stream(), onVoters).toList();
     }
 
     /** A prohibition may name a locality that gets its first node later. */

@@ -46,7 +46,11 @@ final class ZoneStatements implements ZonePort {
 
     @Override
     public SqlType fieldType(Query.Name field) {
-        return ZoneRules.field(field).isNumber() ? SqlType.INT8 : SqlType.STRING;
+        return switch (ZoneRules.field(field).kind()) {
+            case INTEGER -> SqlType.INT8;
+            case BOOLEAN -> SqlType.BOOL;
+            case STRING -> SqlType.STRING;
+        };
     }
 
     @Override
@@ -127,29 +131,26 @@ final class ZoneStatements implements ZonePort {
 
     @Override
     public Promise<Zone> effective(ZoneId zone, CatalogSnapshot catalog) {
-        return tree(catalog)
-                .map(tree -> shown(tree, tree.nearest(zone), List.of(ZoneField.values())));
+        return tree(catalog).map(tree -> shown(tree, tree.nearest(zone), true));
     }
 
     @Override
     public Promise<List<Zone>> all(CatalogSnapshot catalog) {
         return tree(catalog)
-                .map(tree -> tree.zones().entrySet().stream()
-                        .map(zone -> shown(
-                                tree,
-                                zone.getKey(),
-                                zone.getKey().equals(ZoneId.DEFAULT)
-                                        ? List.of(ZoneField.values())
-                                        : zone.getValue().values().keySet()))
+                .map(tree -> tree.zones().keySet().stream()
+                        .map(zone -> shown(tree, zone, zone.equals(ZoneId.DEFAULT)))
                         .toList());
     }
 
-    private Zone shown(ZoneTree tree, ZoneId zone, Collection<ZoneField> fields) {
+    private Zone shown(ZoneTree tree, ZoneId zone, boolean withInherited) {
         SpanConfig config = defaults.with(tree.resolved(zone));
+        Collection<ZoneField> fields = withInherited
+                ? config.shownFields()
+                : tree.zones().getOrDefault(zone, ZoneConfig.EMPTY).values().keySet();
         // The syntax of constraints has no single quotes.
         String assignments = fields.stream()
                 .map(field -> "\n\t" + field + " = "
-                        + (field.isNumber()
+                        + (field.kind() != ZoneField.Kind.STRING
                                 ? config.value(field)
                                 : "'" + config.value(field) + "'"))
                 .collect(Collectors.joining(","));
