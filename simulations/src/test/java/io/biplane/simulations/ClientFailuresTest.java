@@ -15,7 +15,7 @@ import java.time.Duration;
 /** Clients that vanish, stand still, come all at once, or want what is not theirs. */
 class ClientFailuresTest {
     @BiplaneTest(seeds = 1)
-    void an_abandoned_transaction_keeps_its_session_and_holds_nobody_up(
+    void an_abandoned_transaction_keeps_its_session_and_holds_up_only_its_key(
             Cluster cluster, Chaos chaos, Sql sql, SimClock clock) {
         sql.execute("CREATE TABLE orders (id INT PRIMARY KEY)");
         clock.run("100ms");
@@ -25,8 +25,12 @@ class ClientFailuresTest {
         clock.run("500ms");
         assertThat(cluster.node("n3").sessions()).isEqualTo(sessions + 1);
         Duration asked = clock.now();
-        assertThat(sql.execute("INSERT INTO orders VALUES (7)")).isEqualTo("INSERT 0 1");
+        assertThat(sql.execute("INSERT INTO orders VALUES (8)")).isEqualTo("INSERT 0 1");
         assertThat(clock.now().minus(asked)).isLessThan(Duration.ofMillis(100));
+        try (Sql.Session other = sql.session()) {
+            other.execute("SET lock_timeout = '1s'");
+            assertThat(other.refusal("INSERT INTO orders VALUES (7)")).isEqualTo("55P03");
+        }
     }
 
     @BiplaneTest(seeds = 1)
